@@ -84,7 +84,7 @@ static inline bool cs_is_strike(const struct cs_due_event *event)
 /* A failure strikes or is mended; not: somebody looks at the roles. */
 static inline bool cs_is_failure(const struct cs_due_event *event)
 {
-    return event->cast == CS_CAST_HAZARD && event->trigger != CS_HAZARD_ON_NOTICED;
+    return event->cast == CS_CAST_HAZARD && event->trigger <= CS_HAZARD_ON_MENDED;
 }
 
 /* ---- splitting.c: runs a trouble in copies that begin where the world is now ---- */

@@ -6,6 +6,7 @@
 #include "campaign/pooling.h"
 #include "campaign/subjects.h"
 #include "models/actions/hazards.h"
+#include "models/actions/ranges.h"
 #include "models/actions/wholes.h"
 #include "models/design/protection.h"
 #include "sim/base/interval.h"
@@ -656,6 +657,7 @@ static void add_processes(const struct finish *f)
     f->sizing->reaction = design->no_reaction ? "never"
                                               : dist_text(f->arena, &design->reaction.dist);
     f->sizing->reaction_provenance = cs_provenance_name(design->reaction.provenance);
+    f->sizing->takeover_failure = (double)design->takeover_failure_ppm / 1e6;
     f->sizing->reaction_source = design->reaction.source;
     f->sizing->processes = CS_NEW_ARRAY(f->arena, struct cs_sizing_process,
                                         (size_t)design->n_hazards + 1);
@@ -665,7 +667,12 @@ static void add_processes(const struct finish *f)
         const char *source = hazard->repair.source;
         bool is_own = source != hazard->every.source &&
                       (hazard->kind == CS_NONE || source != cs_hazard_kinds[hazard->kind].source);
+        const struct cs_between range = cs_hazard_between(hazard, false);
         f->sizing->processes[f->sizing->n_processes++] = (struct cs_sizing_process){
+            .evidence = range.basis == CS_RANGE_DEFAULT ? cs_hazard_range_of(hazard->kind).evidence
+                                                        : NULL,
+            .shortest_us = (double)range.from,
+            .longest_us = (double)range.to,
             .name = hazard->name,
             .title = cs_hazard_title(f->arena, hazard),
             .kind_title = cs_hazard_kind_title(hazard),

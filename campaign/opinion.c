@@ -1,8 +1,8 @@
 /* campaign/opinion.c: see opinion.h. */
 #include "campaign/opinion.h"
 
-#include "campaign/doubt.h"
 #include "campaign/measure.h"
+#include "campaign/uncertainty.h"
 #include "models/actions/hazards.h"
 #include "sim/base/real.h"
 
@@ -10,8 +10,7 @@ struct opinion {
     struct cs_arena *arena;
     const struct cs_campaign *campaign;
     const struct cs_states *states;
-    double *pi;  /* the part of all time that is spent in each state */
-    double late; /* the part of a state in which the service is as it is much later */
+    double *pi; /* the part of all time that is spent in each state */
 };
 
 static const struct cs_hazard *hazard_of(const struct opinion *o, int failure)
@@ -111,8 +110,10 @@ static struct expected expect(const struct opinion *o, int service,
                                                              share(o, c->extra, c, service));
             left += rate;
         }
-        double out = (1.0 - o->late) * out_in(o, s, service, false) +
-                     (o->late > 0.0 ? o->late * out_in(o, s, service, true) : 0.0);
+        const double soon = out_in(o, s, service, false);
+        const double more = parts->late > 0.0 ? out_in(o, s, service, true) - soon : 0.0;
+        const double out = soon + parts->late * more;
+        parts->later[s] = now->size == 1 && more > 0.0 ? o->pi[s] * more * (double)CS_YEAR : 0.0;
         parts->lasts[s] = left > 0.0 ? add_loss(&year, o->pi[s] * left * out, 1.0 / left) : 0.0;
     }
     return year;
@@ -326,6 +327,9 @@ static void add_influences(const struct opinion *o, const struct cs_state_parts 
  * of them come to. */
 static bool is_a_chain(const struct cs_design *design)
 {
+    if (design->takeover_failure_ppm > 0) {
+        return false;
+    }
     for (int h = 0; h < design->n_hazards; h++) {
         const struct cs_hazard *hazard = &design->hazards[h];
         const bool is_round = hazard->kind == CS_HZ_UPDATES ||
@@ -399,29 +403,22 @@ static bool is_uneven(const struct cs_design *design)
     return false;
 }
 
-/* Finds the parts that the downtime of a service is made of, and returns what is not in them. If
- * the service fails only after a while in a state, as for users whose tokens run out, the
- * simulation tells how long that is on average. */
-static double split(struct opinion *o, const struct cs_sizing *sizing, int s, bool exact,
-                    const struct cs_state_parts *parts)
+/* Finds the parts that the downtime of a service is made of. If the service fails only after a
+ * while in a state, as for users whose tokens run out, the simulation tells how long that is on
+ * average. */
+static void split(const struct opinion *o, const struct cs_sizing_service *service, int s,
+                  struct cs_state_parts *parts)
 {
-    const struct cs_sizing_service *service = &sizing->services[s];
-    double found = service->downtime_us.value;
-    o->late = 0.0;
-    if (exact && !service->has_exact) {
+    parts->late = 0.0;
+    if (!service->has_exact) {
         double soon = expect(o, s, parts).downtime;
-        o->late = 1.0;
+        parts->late = 1.0;
         double late = expect(o, s, parts).downtime;
+        double found = service->downtime_us.value - (double)service->planned_us;
         double part = late > soon ? (found - soon) / (late - soon) : 0.0;
-        o->late = part < 0.0 ? 0.0 : part > 1.0 ? 1.0 : part;
+        parts->late = part < 0.0 ? 0.0 : part > 1.0 ? 1.0 : part;
     }
-    double now = expect(o, s, parts).downtime;
-    return (exact && service->has_exact) || found < now ? 0.0 : found - now;
-}
-
-static double sum_of(const struct opinion *o, const struct cs_state_parts *parts)
-{
-    return find_stakes(o, parts, CS_NEW_ARRAY(o->arena, struct stake, (size_t)o->states->n));
+    (void)expect(o, s, parts);
 }
 
 /* Whether a conclusion may be about it: the headline, a subject, or a pool of their servers. */
@@ -439,37 +436,26 @@ static bool is_told(const struct cs_sizing *sizing, const struct cs_sizing_servi
     return is;
 }
 
-/* What the failures, and the numbers that are in doubt, mean for these and for whatever a
- * comparison may begin with. The range takes longer: only these and servers with a target get it.
- */
-static void add_doubts(struct opinion *o, const struct cs_state_parts *parts, bool exact,
-                       struct cs_sizing *sizing)
+/* What the failures and the uncertain inputs mean for these, and for whatever a comparison may
+ * begin with. Of servers that are alike, their pool stands for those without a target. */
+static void add_uncertainty(struct opinion *o, struct cs_state_parts *parts, bool exact,
+                            struct cs_sizing *sizing)
 {
-    struct cs_doubt *doubt = cs_doubt_new(o->arena, o->campaign, o->states, o->pi);
-    int places = (int)(sizing->n_services + sizing->n_pools);
-    for (int s = 0; s < places; s++) {
+    struct cs_uncertainty *uncertainty = cs_uncertainty_new(o->arena, o->campaign, o->states, o->pi,
+                                                            exact);
+    for (int s = 0; s < (int)(sizing->n_services + sizing->n_pools); s++) {
         struct cs_sizing_service *service = &sizing->services[s];
-        struct cs_sizing_sensitivity *own = &service->sensitivity;
-        bool told = is_told(sizing, service);
-        bool has_range = told || service->target.availability > 0.0;
-        bool is_weighed = told || (service->kind == CS_SIZING_CLIENT && service->alike == NULL);
-        double besides = has_range || is_weighed ? split(o, sizing, s, exact, parts) : 0.0;
-        if (has_range) {
-            cs_doubt_ask(doubt, parts, besides, &own->doubt_low_us, &own->doubt_high_us);
+        const bool is_weighed = is_told(sizing, service) ||
+                                (service->kind == CS_SIZING_CLIENT && service->alike == NULL);
+        if (is_weighed || service->target.availability > 0.0) {
+            split(o, service, s, parts);
+            cs_uncertainty_apply(uncertainty, parts, service);
         }
         if (is_weighed) {
-            add_influences(o, parts, s, own);
-            cs_doubt_weigh(doubt, parts, besides, own);
-            own->offset_us = service->downtime_us.known
-                                 ? service->downtime_us.value - besides - sum_of(o, parts)
-                                 : 0.0;
+            add_influences(o, parts, s, &service->sensitivity);
         }
     }
-    cs_doubt_answer(doubt, sizing);
-    for (struct cs_sizing_service *s = sizing->services; s < sizing->services + places; s++) {
-        s->target.doubt_low_us = s->target.availability > 0.0 ? s->sensitivity.doubt_low_us : 0.0;
-        s->target.doubt_high_us = s->target.availability > 0.0 ? s->sensitivity.doubt_high_us : 0.0;
-    }
+    sizing->takeovers = cs_uncertainty_takeovers(uncertainty);
     cs_sizing_use_sensitivity(sizing, &cs_sizing_lead(sizing)->sensitivity);
 }
 
@@ -494,13 +480,14 @@ bool cs_campaign_judge(struct cs_arena *arena, const struct cs_campaign *campaig
     size_t count = (size_t)o.states->count;
     size_t strikes = (size_t)o.states->n_open * (size_t)o.states->n;
     struct cs_state_parts parts = {.lasts = CS_NEW_ARRAY(arena, double, count),
+                                   .later = CS_NEW_ARRAY(arena, double, count),
                                    .struck = CS_NEW_ARRAY(arena, double, strikes),
                                    .mended = CS_NEW_ARRAY(arena, double, count *CS_STATE_DEPTH)};
     solve(&o);
     if (exact) {
         add_exact(&o, &parts, sizing);
     }
-    add_doubts(&o, &parts, exact, sizing);
+    add_uncertainty(&o, &parts, exact, sizing);
     sizing->is_uneven = is_uneven(campaign->scenario->design);
     return cs_campaign_agrees(sizing);
 }

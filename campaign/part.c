@@ -271,6 +271,10 @@ static void add_hazards(struct cs_text *out, const struct cs_design *design)
     cs_text_printf(out, "%d", design->no_reaction);
     add_duration(out, &design->reaction);
     cs_text_printf(out, " %" PRId64 "\n", design->forcing_delay);
+    if (design->takeover_failure_ppm > 0 || design->update_time != CS_UPDATE_TIME) {
+        cs_text_printf(out, "%" PRId64 " %" PRId64 "\n", design->takeover_failure_ppm,
+                       design->update_time);
+    }
     for (int c = 0; c < design->n_crews; c++) {
         const struct cs_crew *crew = &design->crews[c];
         cs_text_printf(out, "%s %d %" PRId64 " %" PRId64 " %u\n", crew->name, crew->size,

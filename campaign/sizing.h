@@ -62,8 +62,7 @@ struct cs_sizing_target {
     double availability; /* share of the time; 0: none */
     enum cs_target_result result;
     double years; /* undecided: so many more would decide, about; 0: nobody can tell */
-    /* The 90 % range of the downtime of a year, as `doubt_low_us` of the whole; both 0: unknown. */
-    double doubt_low_us, doubt_high_us;
+    double chance; /* the share of the plausible cases in which the availability is met */
     cs_time longest_us;               /* longest acceptable outage; 0: none */
     cs_time after_us[CS_AFTER_TYPES]; /* the same after such a failure; 0: as after all others */
     bool limits_outages;              /* one of these at least */
@@ -92,8 +91,10 @@ struct cs_sizing_sensitivity {
     struct cs_sizing_guess *guesses;
     size_t n_guesses;
     double doubt_low_us, doubt_high_us;
-    /* The simulated downtime less the calculated one, from which the ends of the guesses differ. */
-    double offset_us;
+    const double *cases; /* the downtime of a year in each (campaign/cases.h); NULL: certain */
+    /* The guess that tells most about its target, or without an open one about its downtime. */
+    const struct cs_sizing_guess *measure;
+    const struct cs_rescaling *rescaling; /* for campaign/uncertainty.h */
 };
 
 /* Something that is there or is not: what people depend on, a role, a node. Or a pool: a service
@@ -171,15 +172,22 @@ struct cs_sizing_influence {
     int hazard;                           /* its place in the design */
 };
 
-/* A number that may be wrong, and what that means for the answer: the downtime of a year at both
- * ends of what it may be, when all others are right. The widest first. */
+enum cs_guess_about { CS_GUESS_RATE, CS_GUESS_REPAIR, CS_GUESS_TAKEOVER, CS_GUESS_ABOUTS };
+extern const char *const cs_guess_words[CS_GUESS_ABOUTS]; /* "every", "repair", "takeover" */
+
+/* An uncertain input, and the downtime of a year at both ends of its range, when all others are
+ * right. The widest first. */
 struct cs_sizing_guess {
+    const char *key;   /* the same in every design */
     const char *name;  /* the failure, or the kind when the numbers of several rest on it */
-    const char *title; /* the same for people: "storage failure" */
-    bool lasts;        /* it is how long a repair takes; else how often the failure happens */
+    const char *title; /* the same for people: "storage failure"; "failover time of the cluster" */
+    enum cs_guess_about about;
     const char *value; /* a distribution as designs spell it */
     const char *provenance;
+    const char *evidence;     /* for a default rate: "supported", "disputed", "no evidence"; NULL */
+    double best_us, worst_us; /* its mean at the ends */
     double low_us, high_us;
+    const uint16_t *ranks; /* campaign/cases.h */
 };
 
 /* A failure of the design, as the campaign had it. */
@@ -194,6 +202,9 @@ struct cs_sizing_process {
     const char *provenance, *source; /* of how often it happens */
     /* Of how long it lasts; no source: none, or the one above says all. */
     const char *repair_provenance, *repair_source;
+    /* Of a default rate: "supported", "disputed" or "no evidence"; else NULL. */
+    const char *evidence;
+    double shortest_us, longest_us; /* the range of its mean time between failures */
     double strikes; /* a year */
     bool planned;   /* updates: work that somebody chose to do then */
     /* Only for wholes and their parts (models/actions/wholes.h), else 0 and NULL: the mean time
@@ -260,8 +271,9 @@ struct cs_sizing {
     /* What they all mean together for the headline's downtime of a year: in nine of ten cases it
      * lies between the two. Both 0: nothing is in doubt, or nobody computed it. */
     double doubt_low_us, doubt_high_us;
-    bool doubt_given;   /* the design says how wrong some of them may be … */
-    bool doubt_assumed; /* … and others are as wrong as what is assumed may be */
+    /* By plausible case: so many times as long is an outage that ends by itself. NULL: unknown. */
+    const double *takeovers;
+    double takeover_failure; /* the probability that one needs a person */
     struct cs_sizing_process *processes;
     size_t n_processes;
     struct cs_sizing_unrated *unrated;

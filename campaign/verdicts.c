@@ -2,6 +2,7 @@
 #include "campaign/verdicts.h"
 
 #include "campaign/campaign.h"
+#include "campaign/cases.h"
 
 const char *const cs_target_words[CS_TARGET_RESULTS] = {[CS_TARGET_MET] = "met",
                                                         [CS_TARGET_MISSED] = "missed",
@@ -44,8 +45,14 @@ void cs_targets_judge(struct cs_sizing *sizing)
         }
         const double allowed = cs_allowed_downtime(&sizing->services[i]);
         target->result = cs_result_of_downtime(sizing->services[i].downtime_us, allowed);
-        if (target->result != CS_TARGET_UNDECIDED && target->doubt_high_us > allowed &&
-            target->doubt_low_us <= allowed) {
+        const struct cs_sizing_sensitivity *range = &sizing->services[i].sensitivity;
+        size_t met = 0;
+        for (size_t k = 0; k < CS_CASES; k++) {
+            met += cs_downtime_in(&sizing->services[i], k) <= allowed;
+        }
+        target->chance = (double)met / CS_CASES;
+        if (target->result != CS_TARGET_UNDECIDED && range->doubt_high_us > allowed &&
+            range->doubt_low_us <= allowed) {
             target->result = CS_TARGET_UNCERTAIN;
         }
         target->years = target->result == CS_TARGET_UNDECIDED

@@ -110,6 +110,7 @@ struct cs_lookup {
 struct cs_computer_run {
     uint8_t state; /* enum cs_computer_states */
     bool boot_again;
+    bool installs;  /* its next boot installs planned updates */
     bool unplugged; /* its network cable */
     struct cs_stream boot, down;
 };
@@ -218,6 +219,7 @@ struct cs_globals {
     int8_t registered_node; /* on which XProtect was registered last; CS_NONE */
     struct cs_endpoint registered[CS_COMPONENT_TYPES];
     int32_t recorders_waiting; /* recording servers that are away and have no standby */
+    cs_time takeover_held;     /* until then, a takeover waits for a person ("TakeoverFailure") */
     struct cs_stream chance;
     struct cs_reach reach;
 };
@@ -493,6 +495,20 @@ static inline void cs_tell_news(struct cs_world *w, unsigned news)
 static inline int cs_world_hazards(const struct cs_world *w)
 {
     return w->scenario->hazard_steps == NULL ? 0 : w->design->n_hazards;
+}
+
+/* How much longer a takeover that begins now waits for a person. */
+static inline cs_time cs_takeover_wait(const struct cs_world *w)
+{
+    return w->g->takeover_held > cs_world_now(w) ? w->g->takeover_held - cs_world_now(w) : 0;
+}
+
+/* What planned updates add to a boot that begins now. Clears the machine's flag. */
+static inline cs_time cs_install_time(const struct cs_world *w, bool *installs)
+{
+    const cs_time takes = *installs ? w->design->update_time : 0;
+    *installs = false;
+    return takes;
 }
 
 #endif

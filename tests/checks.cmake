@@ -158,6 +158,7 @@ check(conclusions/inputs conclusions+ci COST 10
 check(conclusions/runs conclusions+ci COST 20
       RUN node tests/conclusions/runs/main.mjs --program "${PROGRAM}" --seed 1 --scenarios 14)
 
+check(fault-tree slow COST 5 RUN /usr/bin/python3 ${TESTS}/fault-tree.py "${PROGRAM}")
 # Debian's own Python has its package python3-docx.
 check(word slow COST 20 RUN /usr/bin/python3 ${TESTS}/word/read_test.py "${PROGRAM}")
 

@@ -2,6 +2,7 @@
 #include "models/actions/hazards.h"
 
 #include "models/actions/hazards_maker.h"
+#include "models/actions/ranges.h"
 #include "models/actions/runbook.h"
 #include "models/pair/pair.h"
 #include "models/sql/hosting.h"
@@ -567,6 +568,9 @@ struct cs_hazard *cs_default_hazards(struct cs_arena *arena, const struct cs_des
     add_kinds(&m);
     cs_hazards_share_rates(&m);
     cs_hazards_apply_redundancy(&m);
+    for (int i = 0; i < m.count; i++) {
+        cs_hazard_set_ranges(&m.hazards[i]);
+    }
     *count = m.count;
     return m.hazards;
 }

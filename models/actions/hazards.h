@@ -63,6 +63,11 @@ struct cs_duration cs_default_reaction(void);
 /* Assumed: the time to make sure that the other nodes are down, and to have force approved. */
 #define CS_FORCING_DELAY (10 * CS_MINUTE)
 
+/* Assumed: a monthly update of Windows Server 2019 takes about so long; 2016 is reported to take 30
+ * minutes and more. The most ends before the node is resumed. */
+#define CS_UPDATE_TIME      (5 * CS_MINUTE)
+#define CS_UPDATE_TIME_MOST (45 * CS_MINUTE)
+
 /* The scenario with the design's hazards in it, for cs_run or a cs_runner: `scenario` itself when
  * it has them, or when the design has none. */
 const struct cs_scenario *cs_scenario_with_hazards(struct cs_arena *arena,
@@ -119,10 +124,6 @@ const char *cs_hazard_title(struct cs_arena *arena, const struct cs_hazard *haza
 
 /* The same without what it strikes, "server hardware failure". */
 const char *cs_hazard_kind_title(const struct cs_hazard *hazard);
-
-/* The same in every architecture: the failure of a host, a node and the only server are all "server
- * hardware failure". */
-const char *cs_common_failure_title(const struct cs_hazard *hazard);
 
 /* ---- hazards_infrastructure.c ---- */
 

@@ -108,6 +108,7 @@ void cs_hazards_add_adapters(struct cs_hazard_maker *m, int kind)
 static void make_common_cause(const struct cs_hazard_maker *m, struct cs_hazard *hazard)
 {
     hazard->stream = cs_arena_printf(m->arena, "common cause of %s", hazard->name);
+    hazard->is_common_cause = true;
     hazard->every.dist.a *= CS_COMMON_CAUSE_RARER;
     hazard->every.source =
         "a common cause of the redundant parts (firmware, configuration, human error), a fifth as "

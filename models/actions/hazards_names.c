@@ -103,9 +103,3 @@ const char *cs_hazard_kind_title(const struct cs_hazard *hazard)
     int kind = cs_hazard_kind(hazard);
     return kind == CS_NONE ? hazard->name : cs_hazard_kinds[kind].title;
 }
-
-const char *cs_common_failure_title(const struct cs_hazard *hazard)
-{
-    int kind = cs_hazard_kind(hazard);
-    return kind == CS_NONE ? hazard->name : cs_hazard_kinds[cs_hazard_kinds[kind].general].title;
-}

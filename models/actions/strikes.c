@@ -5,6 +5,7 @@
 #include "models/actions/hazards.h"
 #include "models/actions/runbook.h"
 #include "models/actions/verbs.h"
+#include "models/cluster/takeover.h"
 #include "models/pair/pair.h"
 #include "models/xprotect/identity.h"
 
@@ -269,6 +270,11 @@ static void do_failures(struct cs_world *w, uint32_t h, int begin, int end)
         uint32_t chance = w->scenario->actions[first + i].chance_ppm;
         w->actions[first + i].spared = chance < 1000000 &&
                                        cs_stream_below(&w->hazards[h].chance, 1000000) >= chance;
+        const struct cs_action_spec *step = &w->scenario->actions[first + i];
+        if (step->verb == CS_V_INSTALL_UPDATES && w->design->hazards[h].kind != CS_NONE) {
+            *(step->node != CS_NONE ? &w->nodes[step->node].installs
+                                    : &w->computers[step->computer].installs) = true;
+        }
         if (!w->actions[first + i].spared) {
             cs_action_again(w, first + i);
         }
@@ -408,6 +414,26 @@ static void update_node(struct cs_world *w, uint32_t h)
     post_strike(w, h, every > since + CS_HOUR ? every - since : CS_HOUR);
 }
 
+/* One draw for each loss of servers, whatever takes over. A person needs as long as for a hang. */
+static void may_hold_takeover(struct cs_world *w, uint32_t h)
+{
+    const enum cs_verb_id verb = w->design->hazards[h].steps->verb;
+    struct cs_stream *chance = &w->hazards[h].chance;
+    if (w->design->takeover_failure_ppm == 0 ||
+        (verb != CS_V_POWER_LOSS && verb != CS_V_FAIL_DOMAIN && verb != CS_V_CRASH &&
+         verb != CS_V_RESTART_COMPUTER) ||
+        (int64_t)cs_stream_below(chance, 1000000) >= w->design->takeover_failure_ppm) {
+        return;
+    }
+    const cs_time until = cs_world_now(w) +
+                          cs_dist_sample(&cs_hazard_kinds[CS_HZ_SERVICE_HANG].takes, chance);
+    if (until > w->g->takeover_held) {
+        w->g->takeover_held = until;
+        cs_unpost(&w->kernel, CS_CAST_HAZARD, h, CS_HAZARD_ON_RELEASED);
+        post(w, h, CS_HAZARD_ON_RELEASED, until);
+    }
+}
+
 static void strike(struct cs_world *w, uint32_t h)
 {
     const struct cs_hazard *hazard = &w->design->hazards[h];
@@ -422,6 +448,7 @@ static void strike(struct cs_world *w, uint32_t h)
     struct cs_hazard_run *run = &w->hazards[h];
     run->strikes += cs_world_now(w) >= w->counted_from;
     run->struck_at = cs_world_now(w);
+    may_hold_takeover(w, h);
     do_failures(w, h, 0, hazard->n_strikes);
     if (hazard->n_repairs == 0) {
         will_notice(w, h);
@@ -447,6 +474,11 @@ void cs_hazard_clock(struct cs_world *w, uint32_t h, uint8_t trigger)
     if (trigger == CS_HAZARD_ON_NOTICED) {
         cs_because(&w->kernel, last_failure(w, h));
         cs_task_start_roles(w);
+        return;
+    }
+    if (trigger == CS_HAZARD_ON_RELEASED) {
+        cs_because(&w->kernel, last_failure(w, h));
+        cs_groups_place_waiting(w);
         return;
     }
     set_active(w, h, false);
@@ -478,8 +510,8 @@ void cs_hazard_end(struct cs_world *w, uint32_t h)
 /* A hazard has no table of states: its kind only gives each its timers. */
 static const struct cs_named hazard_states[] = {{"Waiting", "for its time"}};
 static const struct cs_named hazard_triggers[] = {
-    {"strike", NULL}, {"mended", NULL}, {"noticed", NULL}};
-static uint16_t hazard_first[CS_HAZARD_TRIGGERS] = {CS_NO_ROW, CS_NO_ROW, CS_NO_ROW};
+    {"strike", NULL}, {"mended", NULL}, {"noticed", NULL}, {"released", NULL}};
+static uint16_t hazard_first[CS_HAZARD_TRIGGERS] = {CS_NO_ROW, CS_NO_ROW, CS_NO_ROW, CS_NO_ROW};
 
 struct cs_machine cs_machine_hazard = CS_TIMERS_ONLY("hazard", "A failure process.", hazard_states,
                                                      hazard_triggers, hazard_first);

@@ -219,7 +219,8 @@ static bool may_fail_over(const void *v, uint32_t g)
 static bool has_any_target(const void *v, uint32_t g)
 {
     const struct cs_world *w = v;
-    return !w->g->pending && cs_placement_candidates(w, (int)g, 0) != 0;
+    const bool is_held = w->groups[g].move == CS_MOVE_NODE_DOWN && cs_takeover_wait(w) > 0;
+    return !w->g->pending && !is_held && cs_placement_candidates(w, (int)g, 0) != 0;
 }
 
 /* Nor does it have to let others start first. */

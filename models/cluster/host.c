@@ -30,8 +30,9 @@ static void start_boot(void *v, uint32_t n)
     w->nodes[n].boot_again = false;
     w->nodes[n].forced = false; /* a start by force that the end of Windows forestalled */
     w->nodes[n].prevent_quorum = false;
+    const cs_time boot = draw(w, n, CS_T_BOOT, &w->nodes[n].boot);
     cs_tell_node(w, CS_CAST_HOST, (int)n, CS_HOST_ON_BOOTED,
-                 draw(w, n, CS_T_BOOT, &w->nodes[n].boot));
+                 boot + cs_install_time(w, &w->nodes[n].installs));
 }
 
 static void start_windows(void *v, uint32_t n)

@@ -29,6 +29,7 @@ struct cs_node_run {
     bool paused;         /* by an operator; survives a reboot (2.5.f) */
     bool leaving;        /* paused because it is being stopped (DrainOnShutdown) */
     bool boot_again;     /* the shutdown is a restart */
+    bool installs;       /* its next boot installs planned updates */
     bool then_down;      /* when the service has left, Windows goes down */
     bool force_drain;
     bool prevent_quorum; /* this start may only join */

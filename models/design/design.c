@@ -515,6 +515,7 @@ void cs_design_complete(struct cs_design *design, struct cs_arena *arena)
         design->hazards = cs_default_hazards(arena, design, &design->n_hazards);
         design->reaction = cs_default_reaction();
         design->forcing_delay = CS_FORCING_DELAY;
+        design->update_time = CS_UPDATE_TIME;
     }
 }
 

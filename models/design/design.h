@@ -512,6 +512,9 @@ struct cs_design {
     struct cs_duration reaction; /* until an operator acts (vocabulary/runbook.def) */
     bool no_reaction;            /* nobody does: "never" */
     cs_time forcing_delay; /* the further time to decide on force; CS_NEVER: it is forbidden */
+    /* Only in campaigns. */
+    int64_t takeover_failure_ppm; /* of the losses of servers: the takeover waits for a person */
+    cs_time update_time;          /* that planned updates add to a machine's restart */
     const struct cs_service_target *targets; /* each subject once */
     int n_targets;
     struct cs_change_cost *costs; /* of changes that may be recommended */
@@ -676,6 +679,11 @@ static inline bool cs_is_about_sql_outside(const struct cs_action_spec *action)
 /* The ends between which the mean of a guessed time may lie; both 0: nobody says. */
 struct cs_between {
     cs_time from, to;
+    enum cs_range_basis {
+        CS_RANGE_LIMITS,  /* the design's: all cases lie within */
+        CS_RANGE_DEFAULT, /* of models/actions/ranges.def: 9 of 10 cases do */
+        CS_RANGE_OBSERVED /* the same, updated by "Observed" */
+    } basis;
 };
 
 /* A failure process: it strikes, is mended, and strikes again ("Failures" of a design). */
@@ -687,11 +695,11 @@ struct cs_hazard {
     const char *entry;  /* the member of "Failures" that names it, and not just its kind; NULL */
     int kind;           /* enum cs_hazard_id; CS_NONE: the design's own */
     bool never;
+    bool is_common_cause; /* of redundant parts */
     struct cs_duration every;  /* from the start, or from the end of the repair, to the next */
     struct cs_duration repair; /* from the failure, or when a crew is free, until it is mended */
     struct cs_between every_between, repair_between;
-    int64_t doubt; /* else both may be so many times as long, or as short; 0: three times where they
-                      are assumed (campaign/doubt.h) */
+    int64_t doubt; /* "Doubt"; 0: none is given. See cs_hazard_between */
     const struct cs_action_spec *steps; /* what happens: n_strikes, then n_repairs of them */
     int n_strikes, n_repairs;
     int crew;            /* place in the design's crews; CS_NONE: somebody is always free */

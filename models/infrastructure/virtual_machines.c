@@ -187,7 +187,8 @@ static void bring_back(struct cs_world *w, int machine, const struct cs_origin *
     } else if (!cs_timer_runs(w, machine, CS_TIMER_RESTART)) {
         cs_because(&w->kernel, place->lost_by);
         cs_timer_set(w, machine, CS_TIMER_RESTART,
-                     cs_infrastructure_draw(w, CS_T_VM_RESTART, &place->restart));
+                     cs_infrastructure_draw(w, CS_T_VM_RESTART, &place->restart) +
+                         cs_takeover_wait(w));
     }
 }
 

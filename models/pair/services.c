@@ -152,9 +152,11 @@ static void begin_step(struct cs_world *w, int n, enum step step)
         return;
     }
     int timing = steps[step].takes;
-    cs_pair_wait(w, n, CS_PAIR_TIMER_STEP, until_shutdown(w, n, duration_of(w, n, step)),
-                 timing == PAUSE ? cs_props[CS_P_SERVICE_PAUSE].name : cs_timings[timing].name,
-                 name_of_group(w, steps[step].about));
+    cs_pair_wait(
+        w, n, CS_PAIR_TIMER_STEP,
+        until_shutdown(w, n, duration_of(w, n, step) + (step == PROMOTE ? cs_takeover_wait(w) : 0)),
+        timing == PAUSE ? cs_props[CS_P_SERVICE_PAUSE].name : cs_timings[timing].name,
+        name_of_group(w, steps[step].about));
 }
 
 void cs_services_reset(struct cs_world *w)

@@ -266,7 +266,8 @@ static void begin_boot(void *v, uint32_t c)
     w->computers[c].boot_again = false;
     cs_standalone_boots(w, (int)c);
     cs_post(&w->kernel, CS_CAST_COMPUTER, c, CS_CPU_ON_BOOTED,
-            cs_dist_sample(takes, &w->computers[c].boot));
+            cs_dist_sample(takes, &w->computers[c].boot) +
+                cs_install_time(w, &w->computers[c].installs));
 }
 
 /* A power loss of the same instant still takes place. */

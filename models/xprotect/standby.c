@@ -146,7 +146,8 @@ static void begin_takeover(struct cs_world *w, int standby, int recorder)
     w->copy_runs[recorder].partner = standby;
     w->g->recorders_waiting--;
     cs_post(&w->kernel, CS_CAST_COPY, (uint32_t)standby, CS_COPY_ON_STEP_IN,
-            cs_dist_sample(&component->timings[CS_T_TAKEOVER_TIME].dist, &run->reconnect));
+            cs_dist_sample(&component->timings[CS_T_TAKEOVER_TIME].dist, &run->reconnect) +
+                cs_takeover_wait(w));
 }
 
 /* Begins the takeover for the longest-waiting recorder that can have one; false: none can. */

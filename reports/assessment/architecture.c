@@ -50,8 +50,7 @@ static const char *say_sentence(const struct cs_document *words,
         cs_say_way_risks(words, way, assessment->subjects, assessment->goals, assessment->n_goals),
         way->notes,
         way->type->is_documented ? NULL : cs_doc_fixed(words, way->type->source),
-        other->measure == NULL ? NULL
-                               : CS_SAID(words, CS_T_WAYS_OTHER_CLOSE, {"what", other->measure})};
+        cs_say_way_chances(words, way, assessment->n_goals)};
     const char *text = NULL;
     for (size_t i = 0; i < CS_LEN(sentences); i++) {
         text = cs_join(words, text, " ", sentences[i]);
@@ -129,7 +128,9 @@ void cs_assessment_architecture_json(struct cs_text *out,
         cs_json_text(out, "reason", reasons[other->reason].id);
         cs_json_text(out, "headline", say_headline(summary->words, assessment));
         cs_json_text(out, "sentence", say_sentence(summary->words, assessment));
-        cs_json_text(out, "measure", other->measure);
+        const struct cs_sizing_guess *measure = other->way.chances.measure;
+        cs_json_text(out, "measure",
+                     measure == NULL ? NULL : cs_say_guess(summary->words, measure));
         cs_json_text(out, "saved", summary->report->saved_architecture);
         cs_text_puts(out, "}");
     }

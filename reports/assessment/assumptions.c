@@ -59,47 +59,16 @@ static void add_confirmation(const struct cs_assessment_layout *layout)
     }
 }
 
-/* ---- Other failure rates ---- */
-
-/* With a column for each subject from `first` on, as far as there is room. */
-static void add_doubt_table(const struct cs_assessment_layout *layout, size_t first)
-{
-    struct cs_document *document = layout->document;
-    const struct cs_assessment_summary *summary = layout->summary;
-    size_t count = cs_assessment_columns(layout, first);
-    bool has_choice = first + count == summary->assessment->n_subjects &&
-                      summary->doubts[0].choice[0] != '\0';
-    struct cs_column columns[CS_SUBJECT_COLUMNS + 2] = {
-        {cs_doc_fixed(document, CS_T_ASSESS_CASE), CS_ALIGN_START, 1}};
-    for (size_t i = 0; i < count; i++) {
-        columns[1 + i] = (struct cs_column){summary->subjects[first + i].name, CS_ALIGN_START, 1};
-    }
-    columns[1 + count] = (struct cs_column){cs_doc_fixed(document, CS_T_ASSESS_CHOICE),
-                                            CS_ALIGN_START, 1};
-    cs_doc_table(document, NULL, columns, 1 + count + has_choice);
-    for (size_t k = 0; k < summary->assessment->n_doubts; k++) {
-        const struct cs_doubt_row *row = &summary->doubts[k];
-        cs_tell_cell(document, cs_doc_sentence(document, row->title));
-        for (size_t s = first; s < first + count; s++) {
-            cs_doc_add(document, row->figures[s], row->misses[s] ? CS_INK_BAD : CS_INK_PLAIN, 0);
-        }
-        if (has_choice) {
-            cs_tell_cell(document, row->choice);
-        }
-    }
-}
+/* ---- Plausible cases ---- */
 
 static void add_doubts(const struct cs_assessment_layout *layout)
 {
     struct cs_document *document = layout->document;
+    size_t count = 0;
+    const struct cs_range_row *rows = cs_assessment_range_rows(layout->summary, &count);
     cs_summary_section(document, "sensitivity", cs_doc_fixed(document, CS_T_ASSESS_DOUBTS),
-                       cs_doc_fixed(document, cs_assessment_sides(layout) > 1
-                                                  ? CS_T_ASSESS_DOUBTS_BOTH
-                                                  : CS_T_ASSESS_DOUBTS_ARE));
-    for (size_t first = 0; first < layout->summary->assessment->n_subjects;
-         first += cs_assessment_columns(layout, first)) {
-        add_doubt_table(layout, first);
-    }
+                       cs_doc_fixed(document, CS_T_ASSESS_DOUBTS_ARE));
+    cs_tell_ranges(document, rows, count);
 }
 
 /* ---- The rates ---- */
@@ -231,9 +200,10 @@ void cs_assessment_add_assumptions(const struct cs_assessment_layout *layout)
                        cs_doc_fixed(document, CS_T_ASSESS_ASSUMPTIONS_ARE));
     add_rates(layout, sizings);
     cs_tell_optional(document, CS_INK_PLAIN, cs_say_forced(document, sizings[1]));
+    cs_tell_optional(document, CS_INK_PLAIN, cs_say_takeover_failure(document, sizings[1]));
     cs_tell_optional(document, CS_INK_PLAIN, cs_assessment_takeovers(layout));
     cs_tell_left_out(document, sizings, 1);
-    if (assessment->n_doubts > 0) {
+    if (layout->summary->robustness != NULL) {
         add_doubts(layout);
     }
     add_confirmation(layout);

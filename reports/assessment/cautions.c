@@ -110,7 +110,8 @@ static void tell_few_years(struct cs_document *draft, const struct cs_assessment
     for (size_t s = 0; s < assessment->n_subjects; s++) {
         const struct cs_sizing_service *it = cs_sizing_most_down(assessment->before.sizing,
                                                                  assessment->subjects[s].id);
-        if (it != NULL && it->sensitivity.doubt_low_us > it->downtime_us.value + CS_MINUTE) {
+        if (it != NULL && it->sensitivity.doubt_low_us > it->downtime_us.value + CS_MINUTE &&
+            it->downtime_us.high > it->sensitivity.doubt_low_us) {
             cs_doc_text(
                 draft, CS_INK_DOUBT,
                 CS_SAID(draft, CS_T_ASSESS_FEW_YEARS, {"name", summary->subjects[s].in_text},

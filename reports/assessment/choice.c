@@ -129,8 +129,8 @@ static void select_others(struct cs_assessment_summary *summary)
 
 /* ---- The budget ---- */
 
-const char *cs_say_added(const struct cs_assessment_summary *summary,
-                         const struct cs_combination *other)
+static const char *say_added(const struct cs_assessment_summary *summary,
+                             const struct cs_combination *other)
 {
     const struct cs_weak_words weak = {summary->words->arena, summary->words->cover->language};
     const char **titles = CS_NEW_ARRAY(weak.arena, const char *, other->n_upgrades + 1);
@@ -142,19 +142,9 @@ const char *cs_say_added(const struct cs_assessment_summary *summary,
     return count == 0 ? NULL : cs_weak_join(&weak, titles, count, count, "; ");
 }
 
-const char *cs_say_difference(const struct cs_assessment_summary *summary,
-                              const struct cs_combination *other)
-{
-    const struct cs_document *words = summary->words;
-    const char *dropped = cs_say_dropped(summary, other);
-    const char *added = cs_say_added(summary, other);
-    return cs_join(words,
-                   dropped == NULL ? NULL : CS_SAID(words, CS_T_ASSESS_DROP, {"numbers", dropped}),
-                   ". ", added == NULL ? NULL : CS_SAID(words, CS_T_ASSESS_ADD, {"names", added}));
-}
-
-const char *cs_say_dropped(const struct cs_assessment_summary *summary,
-                           const struct cs_combination *other)
+/* The steps that it does without, "changes 2 and 3"; NULL: none. */
+static const char *say_dropped(const struct cs_assessment_summary *summary,
+                               const struct cs_combination *other)
 {
     const struct cs_document *words = summary->words;
     const char **numbers = CS_NEW_ARRAY(words->arena, const char *,
@@ -182,8 +172,8 @@ static const char *say_next(const struct cs_assessment_summary *summary)
     const struct cs_combination *next = assessment->next.combination;
     const char *text = CS_SAID(words, CS_T_ASSESS_NEXT,
                                {"price", cs_say_price(words, &next->price)});
-    const char *dropped = cs_say_dropped(summary, next);
-    const char *added = cs_say_added(summary, next);
+    const char *dropped = say_dropped(summary, next);
+    const char *added = say_added(summary, next);
     if (dropped != NULL) {
         text = cs_join(words, text, " ",
                        CS_SAID(words, CS_T_ASSESS_NEXT_DROPS, {"numbers", dropped}));

@@ -194,6 +194,9 @@ static void put_summary(struct cs_text *out, const struct cs_assessment_summary 
     put_causes(out, &summary->subjects[summary->focus]);
     cs_json_text(out, "remaining", summary->remaining);
     cs_json_text(out, "robustness", summary->robustness);
+    size_t n_ranges = 0;
+    const struct cs_range_row *ranges = cs_assessment_range_rows(summary, &n_ranges);
+    cs_ranges_json(out, summary->words, ranges, n_ranges);
     cs_json_text(out, "choice", summary->choice);
     cs_json_text(out, "excluded", summary->excluded);
     cs_json_text(out, "basis", summary->basis);
@@ -340,7 +343,7 @@ static void put_standing(struct cs_text *out, const struct cs_goal_standing *sta
 }
 
 static void put_standings(struct cs_text *out, const struct cs_assessment *assessment,
-                          const struct cs_combination *combination)
+                          const struct cs_combination *combination, const double *chances)
 {
     cs_json_begin(out, "givenTargets", "[");
     for (size_t i = 0; i < assessment->n_goals; i++) {
@@ -348,6 +351,9 @@ static void put_standings(struct cs_text *out, const struct cs_assessment *asses
         cs_json_begin(out, NULL, "{");
         put_standing(out, standing);
         put_number(out, "missesPerYear", standing->all.misses);
+        if (chances != NULL) {
+            cs_json_chance(out, "chance", chances[i]);
+        }
         put_types(out, &assessment->goals[i], standing);
         cs_text_puts(out, "}");
     }
@@ -374,7 +380,12 @@ static void put_design(struct cs_text *out, const struct cs_assessment_summary *
     cs_json_begin(out, side == CS_BEFORE ? "before" : "after", "{");
     put_combination(out, summary->assessment, design->combination);
     put_service_standings(out, summary->assessment, design);
-    put_standings(out, summary->assessment, design->combination);
+    put_standings(out, summary->assessment, design->combination, design->chances.each);
+    cs_json_chance(out, "chance", summary->assessment->n_goals > 0 ? design->chances.all : -1);
+    cs_json_text(out, "measure",
+                 design->chances.measure == NULL
+                     ? NULL
+                     : cs_say_guess(summary->words, design->chances.measure));
     put_number(out, "years", design->sizing->years);
     cs_json_text(out, "seed",
                  cs_arena_printf(summary->words->arena, "%" PRIu64, design->sizing->seed));
@@ -403,7 +414,7 @@ static void put_steps(struct cs_text *out, const struct cs_assessment *assessmen
         }
         cs_text_puts(out, "]");
         put_list(out, "removes", step->removes, step->n_removes);
-        put_standings(out, assessment, step->reached);
+        put_standings(out, assessment, step->reached, NULL);
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");
@@ -415,7 +426,7 @@ static void put_offer(struct cs_text *out, const char *name, const struct cs_ass
     cs_json_begin(out, name, combination == NULL ? "null" : "{");
     if (combination != NULL) {
         put_combination(out, assessment, combination);
-        put_standings(out, assessment, combination);
+        put_standings(out, assessment, combination, NULL);
         cs_text_puts(out, "}");
     }
 }
@@ -468,12 +479,7 @@ static void put_doubts(struct cs_text *out, const struct cs_assessment *assessme
         put_time(out, "before_us", doubt->before_us[assessment->lead]);
         put_time(out, "after_us", doubt->after_us[assessment->lead]);
         cs_json_flag(out, "meetsAll", doubt->meets_all);
-        if (doubt->other_choice == NULL) {
-            cs_json_text(out, "otherChoice", NULL);
-        } else {
-            put_ids(out, "otherChoice", doubt->other_choice->upgrades,
-                    doubt->other_choice->n_upgrades);
-        }
+        cs_json_begin(out, "otherChoice", doubt->needs_no_change ? "[]" : "null");
         cs_json_flag(out, "meetsAvailability", doubt->meets_availability);
         cs_json_begin(out, "subjects", "[");
         for (size_t s = 0; s < assessment->n_subjects; s++) {

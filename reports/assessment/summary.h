@@ -7,6 +7,7 @@
 
 #include "reports/assessment/report.h"
 #include "reports/campaigns/summary/parts.h"
+#include "reports/campaigns/summary/ranges.h"
 #include "study/weak_points/result.h"
 
 enum { CS_BEFORE, CS_AFTER, CS_BOTH };
@@ -58,15 +59,6 @@ struct cs_change_row {
     bool meets_all;
 };
 
-/* The answer with other failure rates. */
-struct cs_doubt_row {
-    const struct cs_doubt_case *doubt;
-    const char *title;    /* "storage failure 3 times as often" */
-    const char **figures; /* by subject: "6 h / 29 min" */
-    const bool *misses;   /* by subject: its availability, with the steps */
-    const char *choice;
-};
-
 /* A text that may be NULL says nothing then. */
 struct cs_assessment_summary {
     const struct cs_document *words; /* gives the arena and the language */
@@ -91,10 +83,9 @@ struct cs_assessment_summary {
     size_t n_untried;
     const char *budget; /* what more money would buy; may be NULL */
     size_t focus; /* the subject that is nearest to its limit with the changes, or beyond it */
-    const char *remaining;       /* what keeps targets out of reach, or the causes; may be NULL */
-    struct cs_doubt_row *doubts; /* `assessment->n_doubts` of them */
-    const char *robustness;      /* may be NULL */
-    const char *operators;       /* that their place decides; may be NULL */
+    const char *remaining;  /* what keeps targets out of reach, or the causes; may be NULL */
+    const char *robustness; /* may be NULL */
+    const char *operators;  /* that their place decides; may be NULL */
     const char *basis;
 };
 
@@ -198,25 +189,17 @@ bool cs_stays_the_same(const struct cs_assessment *assessment, size_t subject);
 
 /* ---- choice.c ---- */
 
-/* The steps that another combination does without, "changes 2 and 3"; NULL: none. */
-const char *cs_say_dropped(const struct cs_assessment_summary *summary,
-                           const struct cs_combination *other);
-
-/* The titles of what it has in addition; NULL: nothing. */
-const char *cs_say_added(const struct cs_assessment_summary *summary,
-                         const struct cs_combination *other);
-
-/* Both, without a full stop; NULL: it is the same. */
-const char *cs_say_difference(const struct cs_assessment_summary *summary,
-                              const struct cs_combination *other);
-
 /* ---- Each sets its members of the summary, and needs the goals ---- */
 
 void cs_select_steps(struct cs_assessment_summary *summary);    /* steps.c */
 void cs_select_choice(struct cs_assessment_summary *summary);   /* choice.c */
 void cs_select_cautions(struct cs_assessment_summary *summary); /* cautions.c */
 void cs_select_verdict(struct cs_assessment_summary *summary);  /* verdict.c */
-void cs_select_doubts(struct cs_assessment_summary *summary);   /* doubts.c */
+void cs_select_doubts(struct cs_assessment_summary *summary);
+
+/* For the picture: each subject without and with the steps. */
+const struct cs_range_row *cs_assessment_range_rows(const struct cs_assessment_summary *summary,
+                                                    size_t *count); /* doubts.c */
 
 /* architecture.c: that another one is worth a look; NULL: none is. */
 const char *cs_say_other_architecture(const struct cs_assessment_summary *summary);

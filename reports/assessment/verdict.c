@@ -221,15 +221,6 @@ static const char *say_figure(const struct cs_assessment_summary *summary,
     return say(summary, standing->all.lasts ? CS_T_ASSESS_OUTAGE_LASTS : text, lead, 0);
 }
 
-static bool depends_on_rates(const struct cs_assessment *assessment)
-{
-    bool any = false;
-    for (size_t i = 0; i < assessment->n_doubts; i++) {
-        any = any || !assessment->doubts[i].meets_all;
-    }
-    return any && assessment->after.combination->meets_all;
-}
-
 static const char *say_outlook(const struct cs_assessment_summary *summary,
                                const struct cs_goal_row *lead)
 {
@@ -248,8 +239,9 @@ static const char *say_outlook(const struct cs_assessment_summary *summary,
     if (assessment->verdict != CS_ASSESS_MET || assessment->n_steps > 0) {
         return leaves;
     }
-    return cs_doc_fixed(words, depends_on_rates(assessment) ? CS_T_ASSESS_NO_NEED_IF
-                                                            : CS_T_ASSESS_NO_NEED);
+    return cs_doc_fixed(words, assessment->after.chances.all < CS_NEARLY_ALL
+                                   ? CS_T_ASSESS_NO_NEED_IF
+                                   : CS_T_ASSESS_NO_NEED);
 }
 
 static void select_without_targets(struct cs_assessment_summary *summary)

@@ -174,17 +174,7 @@ static void tell_planned(struct cs_document *document, const struct cs_sizing_se
 
 static void tell_doubt(struct cs_document *document, const struct cs_sizing *sizing)
 {
-    if (sizing->doubt_high_us > 0) {
-        const struct cs_hole holes[] = {
-            {"low", cs_say_span(document->arena, sizing->doubt_low_us)},
-            {"high", cs_say_span(document->arena, sizing->doubt_high_us)}};
-        cs_doc_text(document, CS_INK_PLAIN,
-                    cs_filled(document->arena, document->cover->language,
-                              !sizing->doubt_given    ? CS_T_SIZE_DOUBT
-                              : sizing->doubt_assumed ? CS_T_SIZE_DOUBT_GIVEN
-                                                      : CS_T_SIZE_DOUBT_ALL_GIVEN,
-                              holes, CS_LEN(holes)));
-    }
+    cs_tell_optional(document, CS_INK_PLAIN, cs_say_doubt_range(document, sizing));
 }
 
 bool cs_sizing_is_assumed(const char *provenance)
@@ -194,8 +184,11 @@ bool cs_sizing_is_assumed(const char *provenance)
 
 const char *cs_say_guess(const struct cs_document *document, const struct cs_sizing_guess *guess)
 {
-    return CS_SAID(document, guess->lasts ? CS_T_SIZE_HOW_LONG : CS_T_SIZE_HOW_OFTEN,
-                   {"name", cs_failure_title(document->arena, guess->title)});
+    return guess->about == CS_GUESS_TAKEOVER
+               ? guess->title
+               : CS_SAID(document,
+                         guess->about == CS_GUESS_REPAIR ? CS_T_SIZE_HOW_LONG : CS_T_SIZE_HOW_OFTEN,
+                         {"name", cs_failure_title(document->arena, guess->title)});
 }
 
 static void tell_blame(struct cs_document *document, const struct cs_sizing_service *service)

@@ -243,7 +243,7 @@ static void put_guesses(struct cs_text *out, const struct member *member)
         const struct cs_sizing_guess *guess = &member->sizing->guesses[i];
         put_member(out, member);
         cs_csv_text(out, guess->name);
-        cs_csv_text(out, guess->lasts ? "repair" : "every");
+        cs_csv_text(out, cs_guess_words[guess->about]);
         cs_csv_text(out, guess->value);
         cs_csv_text(out, guess->provenance);
         put_real(out, SECONDS(guess->low_us));

@@ -277,6 +277,7 @@ void cs_tell_processes(struct cs_document *document, const struct cs_sizing *siz
     cs_doc_section(document, "failures", CS_T_SIZE_PROCESSES);
     tell_all(document, sizing, wish);
     if (sizing->reaction != NULL) {
+        cs_doc_text(document, CS_INK_PLAIN, cs_say_takeover_failure(document, sizing));
         tell_reaction(document, sizing, cs_is_for_customer(wish));
     }
 }

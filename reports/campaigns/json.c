@@ -105,6 +105,9 @@ static void put_figures(struct cs_text *out, const struct cs_sizing_service *ser
     estimate(out, "availability", &service->availability, seen);
     estimate(out, "downtimeYear_us", &service->downtime_us, seen);
     estimate(out, "outagesYear", &service->outages, seen);
+    const struct cs_sizing_sensitivity *range = &service->sensitivity;
+    number(out, "doubtLowYear_us", range->cases != NULL ? range->doubt_low_us : NAN);
+    number(out, "doubtHighYear_us", range->cases != NULL ? range->doubt_high_us : NAN);
     cs_json_count(out, "seen", service->seen);
     put_lengths(out, service);
     cs_json_integer(out, "budgetYear_us", service->budget_us);
@@ -178,9 +181,12 @@ static void put_influences(struct cs_text *out, const struct cs_sizing *sizing)
         const struct cs_sizing_guess *guess = &sizing->guesses[i];
         cs_json_begin(out, NULL, "{");
         string(out, "name", guess->name);
-        string(out, "about", guess->lasts ? "repair" : "every");
+        string(out, "about", cs_guess_words[guess->about]);
         string(out, "value", guess->value);
         string(out, "provenance", guess->provenance);
+        string(out, "evidence", guess->evidence);
+        number(out, "best_us", guess->best_us);
+        number(out, "worst_us", guess->worst_us);
         number(out, "lowYear_us", guess->low_us);
         number(out, "highYear_us", guess->high_us);
         cs_text_puts(out, "}");
@@ -215,9 +221,13 @@ static void put_processes(struct cs_text *out, const struct cs_sizing *sizing)
         string(out, "repairProvenance", process->repair_provenance);
         string(out, "repairSource", process->repair_source);
         number(out, "strikesYear", process->strikes);
+        string(out, "evidence", process->evidence);
+        number(out, "everyLow_us", round(process->shortest_us));
+        number(out, "everyHigh_us", round(process->longest_us));
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");
+    number(out, "takeoverFailure", sizing->takeover_failure);
     cs_json_begin(out, "operatorReaction", "{");
     string(out, "after", sizing->reaction);
     string(out, "provenance", sizing->reaction_provenance);
@@ -288,6 +298,7 @@ static void put_target(struct cs_text *out, const struct cs_sizing_service *cons
     if (target->result != CS_TARGET_NONE) {
         number(out, "availability", target->availability);
         string(out, "result", cs_target_words[target->result]);
+        number(out, "chance", target->chance);
         number(out, "moreYears", target->years > 0 ? target->years : NAN);
     }
     if (target->longest_us > 0) {

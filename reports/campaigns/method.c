@@ -4,7 +4,7 @@
 
 #include "reports/campaigns/pictures.h"
 #include "reports/campaigns/subjects.h"
-#include "reports/campaigns/summary/parts.h"
+#include "reports/campaigns/summary/ranges.h"
 
 enum { MOST_INFLUENCES = 10, MOST_WORST = 5, ROUGHLY = 50 };
 
@@ -46,7 +46,6 @@ static void tell_guesses(struct cs_document *document, const struct cs_sizing *s
                          const struct cs_sizing_wish *wish)
 {
     bool all = wish->detail == CS_DETAIL_ALL;
-    struct cs_arena *arena = document->arena;
     const struct cs_sizing_service *first = cs_sizing_headline(sizing);
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_SIZE_GUESS), CS_ALIGN_START, 2},
@@ -68,12 +67,9 @@ static void tell_guesses(struct cs_document *document, const struct cs_sizing *s
             cs_tell_cell(document, cs_is_for_customer(wish)
                                        ? cs_say_parameter(document, guess->value)
                                        : guess->value);
-            cs_doc_add(document, guess->provenance,
+            cs_doc_add(document, cs_join(document, guess->provenance, ", ", guess->evidence),
                        cs_sizing_is_assumed(guess->provenance) ? CS_INK_DOUBT : CS_INK_PLAIN, 0);
-            const struct cs_sizing_guess ends = cs_guess_as_simulated(first, guess);
-            cs_tell_cell(document, CS_SAID(document, CS_T_SIZE_BETWEEN,
-                                           {"low", cs_say_span(arena, ends.low_us)},
-                                           {"high", cs_say_span(arena, ends.high_us)}));
+            cs_tell_cell(document, cs_say_range(document, guess->low_us, guess->high_us));
         }
     }
     (void)cs_doc_drop_if_empty(document);

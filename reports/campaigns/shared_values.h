@@ -11,9 +11,4 @@
 bool cs_is_share_of(const struct cs_sizing *plain, const struct cs_sizing_process *whole,
                     const struct cs_sizing *divided, const struct cs_sizing_process *part);
 
-/* Whether `guess` of `plain` is about something that `divided` has in parts, and `other` of
- * `divided` is only about what changes with it. */
-bool cs_guess_moves(const struct cs_sizing *plain, const struct cs_sizing_guess *guess,
-                    const struct cs_sizing *divided, const struct cs_sizing_guess *other);
-
 #endif

@@ -10,33 +10,6 @@ const char *cs_say_target(struct cs_arena *arena, double share)
     return cs_arena_printf(arena, "%g %%", round(share * 1e6) / 1e4);
 }
 
-/* ---- What decides ---- */
-
-struct cs_sizing_guess cs_guess_as_simulated(const struct cs_sizing_service *service,
-                                             const struct cs_sizing_guess *guess)
-{
-    struct cs_sizing_guess moved = *guess;
-    moved.low_us = fmax(0, guess->low_us + service->sensitivity.offset_us);
-    moved.high_us = fmax(0, guess->high_us + service->sensitivity.offset_us);
-    return moved;
-}
-
-const struct cs_sizing_guess *cs_sizing_decisive(const struct cs_sizing *sizing)
-{
-    const struct cs_sizing_service *headline = cs_sizing_headline(sizing);
-    if (headline == NULL || headline->target.result != CS_TARGET_UNCERTAIN) {
-        return NULL;
-    }
-    double limit = cs_allowed_downtime(headline);
-    for (size_t i = 0; i < sizing->n_guesses; i++) {
-        const struct cs_sizing_guess guess = cs_guess_as_simulated(headline, &sizing->guesses[i]);
-        if (guess.low_us <= limit && guess.high_us > limit) {
-            return &sizing->guesses[i];
-        }
-    }
-    return NULL;
-}
-
 /* ---- All of them ---- */
 
 bool cs_sizing_has_one_limit(const struct cs_sizing_target *target)

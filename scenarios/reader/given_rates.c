@@ -2,16 +2,19 @@
  * for that. Its rate is to the given one as its default is to the origin's. */
 #include "scenarios/reader/given_rates.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 #include "models/actions/wholes.h"
 #include "scenarios/reader/design/design_reader.h"
+#include "scenarios/reader/design/observed.h"
 #include "scenarios/reader/settings.h"
 
 #define RAREST (285 * 365 * CS_DAY) /* the longest mean that a design can have */
 
-enum { EVERY, MEMBERS = 6 };
-static const char *const members[MEMBERS] = {"Every", "Repair", "Crew", "Doubt", "On", "At"};
+enum { EVERY, OBSERVED, MEMBERS = 7 };
+static const char *const members[MEMBERS] = {"Every", "Observed", "Repair", "Crew",
+                                             "Doubt", "On",       "At"};
 
 struct carrying {
     struct cs_reader quiet; /* nobody reads its errors */
@@ -234,6 +237,16 @@ static const cJSON *wanted(struct carrying *c, const struct cs_hazard *hazard, i
     const cJSON *value = said(c->given, origin, member);
     if (member == EVERY && hazard->never && !origin->never && is_mentioned(c->given, origin)) {
         return cs_json_string(c->json, cs_json_place(c->json, c->given), "never");
+    }
+    struct cs_observed_rate seen;
+    if (member == OBSERVED && value != NULL && hazard->every.dist.a != origin->every.dist.a &&
+        cs_observed_rate_of(cs_text_at(value), &seen) == NULL) {
+        /* As many failures in a longer time update a rarer share in proportion. */
+        return cs_json_string(c->json, cs_json_place(c->json, value),
+                              cs_arena_printf(c->quiet.arena, "%" PRId64 " in %.3f years",
+                                              seen.failures,
+                                              seen.years * (double)hazard->every.dist.a /
+                                                  (double)origin->every.dist.a));
     }
     return member != EVERY || value == NULL || hazard->every.dist.a == origin->every.dist.a
                ? value

@@ -136,40 +136,19 @@ bool cs_override_is_scenarios(const struct cs_override *override)
 
 bool cs_override_has_root(struct cs_reader *reader, const struct cs_override *override)
 {
-    static const char *const roots[] = {"Cluster",
-                                        "Nodes",
-                                        "Networks",
-                                        "Storage",
-                                        "Quorum",
-                                        "Groups",
-                                        "Title",
-                                        "until",
-                                        "seed",
-                                        "startsAt",
-                                        "actions",
-                                        "expect",
-                                        "design",
-                                        "Computers",
-                                        "SqlServer",
-                                        "XProtect",
-                                        "ServiceAccounts",
-                                        "ClusterServices",
-                                        "title",
-                                        "startsOn",
-                                        "description",
-                                        "Failures",
-                                        "RepairCrews",
-                                        "OperatorReaction",
-                                        "ForcingDelay",
-                                        "Targets",
-                                        "targets",
-                                        "Costs",
-                                        "FaultDomains",
-                                        "Hypervisor",
-                                        "Monitoring",
-                                        "Assessment",
-                                        "NotSimulated",
-                                        "ManagementServerFailover"};
+    static const char *const roots[] = {
+        "Cluster",      "Nodes",           "Networks",
+        "Storage",      "Quorum",          "Groups",
+        "Title",        "until",           "seed",
+        "startsAt",     "actions",         "expect",
+        "design",       "Computers",       "SqlServer",
+        "XProtect",     "ServiceAccounts", "ClusterServices",
+        "title",        "startsOn",        "description",
+        "Failures",     "RepairCrews",     "OperatorReaction",
+        "ForcingDelay", "TakeoverFailure", "UpdateTime",
+        "Targets",      "targets",         "Costs",
+        "FaultDomains", "Hypervisor",      "Monitoring",
+        "Assessment",   "NotSimulated",    "ManagementServerFailover"};
     const char *name = cs_arena_text(reader->arena, override->path, strcspn(override->path, ".["));
     for (size_t i = 0; i < CS_LEN(roots); i++) {
         if (strcmp(name, roots[i]) == 0) {

@@ -219,7 +219,7 @@ static bool read_between(struct cs_reader *reader, const cJSON *item, const stru
     const char *text = cs_value_at(reader, item);
     const char *dash = strchr(text, '-');
     cs_time mean = cs_dist_mean(dist);
-    struct cs_between read = {0, 0};
+    struct cs_between read = {0};
     bool good = dash != NULL && mean > 0 &&
                 cs_duration_read(cs_arena_text(reader->arena, text, (size_t)(dash - text)),
                                  &read.from) &&

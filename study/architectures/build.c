@@ -16,8 +16,7 @@ const struct cs_way_type cs_way_types[CS_WAYS] = {
      CS_T_WAY_##name##_NAME,                                                                       \
      CS_T_WAY_##name##_IS,                                                                         \
      CS_T_WAY_##name##_VENDOR,                                                                     \
-     CS_T_WAY_##name##_SOURCE,                                                                     \
-     CS_T_WAY_##name##_MEASURE},
+     CS_T_WAY_##name##_SOURCE},
 #include "vocabulary/architectures.def"
 };
 

@@ -1,19 +1,18 @@
-/* study/architectures/choice.h: chooses among architectures, and finds the assumed values that
- * could reverse the choice. docs/architectures.md has the rules. */
+/* study/architectures/choice.h: chooses among architectures, and finds how sure that is.
+ * docs/architectures.md has the rules. */
 #ifndef CS_STUDY_ARCHITECTURES_CHOICE_H
 #define CS_STUDY_ARCHITECTURES_CHOICE_H
 
 #include "study/architectures/result.h"
-#include "study/evaluation/goals.h"
+#include "study/evaluation/chances.h"
 
-/* A way with its price and standings, and what these come from. */
 /* Each architecture, and the present one without its optional parts. */
 enum { CS_CONTENDERS = CS_WAYS + 1 };
 
+/* A way with its price and standings, and its plausible cases. */
 struct cs_contender {
     struct cs_way *way;
-    const struct cs_design *design;
-    const struct cs_sizing *sizing;
+    struct cs_design_cases cases;
 };
 
 /* Whether any goal depends mainly on the architecture, and not on the recording servers. */
@@ -30,14 +29,9 @@ struct cs_way_score {
 struct cs_way_score cs_score_of(const struct cs_goals *goals,
                                 const struct cs_goal_standing *standings);
 
-/* Sets the choice, its reason and the close calls of `result`. There is at least one contender.
- * Texts are the arena's. */
-void cs_ways_choose(struct cs_arena *arena, const struct cs_goals *goals,
-                    const struct cs_contender *contenders, size_t count,
+/* Sets the choice, its reason and the input to measure in `result`, and the chance of each way.
+ * There is at least one contender. */
+void cs_ways_choose(struct cs_arena *arena, const struct cs_contender *contenders, size_t count,
                     struct cs_architectures *result);
-
-/* An assumed value with which the way would miss a further goal, as words after "measure"; NULL. */
-const char *cs_way_weakest_assumption(struct cs_arena *arena, const struct cs_goals *goals,
-                                      const struct cs_contender *contender);
 
 #endif

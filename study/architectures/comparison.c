@@ -34,6 +34,25 @@ static void name_controller(struct cs_arena *arena, const struct cs_design *desi
     }
 }
 
+/* Whole rounds of updates on the central servers, monthly as Microsoft releases them. */
+static double patching_of(struct cs_arena *arena, const struct cs_built_way *built)
+{
+    enum { YEARS = 5 };
+    const struct cs_change monthly = {"Failures",
+                                      "{\"Defaults\":false,\"Updates\":{\"Every\":\"30d\"}}"};
+    const struct cs_sizing_service *service = built->way.service;
+    if (service->planned_outages > 0) {
+        return (double)service->planned_us;
+    }
+    const struct cs_scenario *scenario = cs_source_campaign(arena, built->source,
+                                                            (struct cs_changes){&monthly, 1}, NULL);
+    CS_ASSERT(scenario != NULL);
+    const struct cs_sizing *sizing = cs_plain_years(arena, scenario, YEARS);
+    const struct cs_sizing_service *own = cs_sizing_most_down(
+        sizing, service->id != NULL ? service->id : service->subject);
+    return own == NULL ? 0.0 : own->downtime_us.value;
+}
+
 /* False when the user interrupted it. */
 static bool complete(struct cs_arena *arena, struct cs_found_way *it,
                      const struct cs_workers *workers)
@@ -46,6 +65,7 @@ static bool complete(struct cs_arena *arena, struct cs_found_way *it,
     name_controller(arena, evaluation->scenario->design, way->causes);
     way->method = cs_method_option(evaluation);
     way->sizing = evaluation->sizing;
+    way->patching_us = patching_of(arena, &it->built);
     way->calm = cs_variant_story(
         arena, &(struct cs_variant){.scenario = evaluation->scenario, .until = CS_FIRST_FAULT});
     return cs_way_find_outages(arena, evaluation->scenario, &subject, workers, way);
@@ -58,7 +78,7 @@ static struct cs_compared compare_years(struct cs_arena *arena, struct cs_ways *
     size_t others = 0;
     for (struct cs_found_way *it = ways->found; it < ways->found + ways->count; it++) {
         const size_t index = it->built.way.index = it == ways->present ? 0 : ++others;
-        designs[index] = cs_full_sizing(it->evaluation, false);
+        designs[index] = cs_full_sizing(it->evaluation);
         labels[index] = cs_advice_language()->texts[it->built.way.type->title];
     }
     const struct cs_compared years = cs_sizings_compare(arena, designs, ways->count);
@@ -77,10 +97,6 @@ static void list_ways(struct cs_arena *arena, const struct cs_ways *ways)
         list[i] = *way;
         result->choice = result->choice == way ? &list[i] : result->choice;
         result->unpriced = result->unpriced == way ? &list[i] : result->unpriced;
-        for (size_t k = 0; k < result->n_close_calls; k++) {
-            const struct cs_way **rival = &result->close_calls[k].rival;
-            *rival = *rival == way ? &list[i] : *rival;
-        }
     }
     result->ways = list;
     result->n_ways = ways->count;

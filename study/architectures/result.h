@@ -18,7 +18,7 @@ struct cs_way_type {
     enum cs_way_id way;
     const char *id;
     bool is_documented;
-    enum cs_fixed_text title, name, description, vendor, source, measure;
+    enum cs_fixed_text title, name, description, vendor, source;
 };
 
 /* A run that shows an outage of the compared service. */
@@ -62,10 +62,12 @@ struct cs_way {
     } budget;                                 /* only the first is chosen */
     const struct cs_goal_standing *standings; /* by goal */
     const struct cs_sizing_service *service;  /* by which the ways are compared */
-    const struct cs_story *calm;              /* of a run without failures, for its diagram */
-    size_t n_errors;     /* of its review, all of kinds that the original has, too */
-    const char *error;   /* the first of them */
-    const char *warning; /* the first that the original doesn't have; NULL: none */
+    struct cs_chances chances;                /* of its goals */
+    double chance;               /* the share of the plausible cases in which it is the choice */
+    const struct cs_story *calm; /* of a run without failures, for its diagram */
+    size_t n_errors;             /* of its review, all of kinds that the original has, too */
+    const char *error;           /* the first of them */
+    const char *warning;         /* the first that the original doesn't have; NULL: none */
 
     /* The rest is only set in a comparison. */
     size_t index; /* among its designs */
@@ -73,15 +75,10 @@ struct cs_way {
     const char *method;      /* that --method needs to repeat `sizing`; NULL: the default */
     struct cs_causes causes; /* of the service's downtime */
     struct cs_way_outage server_failure, patching; /* 90th percentile, of the worst server */
+    double patching_us; /* planned downtime a year: as the design says, else with monthly rounds */
     struct cs_way_loss loss;
     const struct cs_way_outage *single_points; /* hardware whose failure lasts, by type */
     size_t n_single_points;
-};
-
-/* Another way would be chosen if an assumed value were wrong. */
-struct cs_way_rival {
-    const struct cs_way *rival;
-    const char *measure; /* "the rate of storage failure"; NULL: chance decides */
 };
 
 enum cs_choice_reason {
@@ -106,10 +103,9 @@ struct cs_architectures {
     const struct cs_way *choice;
     const struct cs_way *unpriced; /* the best that may be chosen once it has its prices; NULL */
     enum cs_choice_reason reason;
-    size_t n_equals;     /* ways that meet as many targets, with the choice */
-    bool has_all_prices; /* of those, as far as they could change the choice */
-    struct cs_way_rival close_calls[CS_WAYS];
-    size_t n_close_calls;
+    size_t n_equals;                       /* ways that meet as many targets, with the choice */
+    bool has_all_prices;                   /* of those, as far as they could change the choice */
+    const struct cs_sizing_guess *measure; /* tells most about the choice; NULL: that is sure */
     const char *folder;   /* that has the designs, each as <id>.json; NULL: they aren't saved */
     const char *own_file; /* the user's, with its options, for a command */
     const char *service_option; /* the value of --service; NULL */
@@ -126,7 +122,6 @@ struct cs_other_architecture {
         CS_OTHER_REASONS
     } reason;
     struct cs_price present_price; /* of the present way with its changes, counted alike */
-    const char *measure; /* an assumed value by which it could miss a target; NULL: none */
 };
 
 #endif

@@ -67,11 +67,11 @@ static void set_figures(const struct finding *f, struct cs_found_way *it,
     way->price = cs_prices_add(f->arena, it->base, changes->price);
     way->estimate = estimate_of(f, way->price);
     way->standings = evaluation->judged.standings;
-    way->service = f->service != NULL ? cs_sizing_compared(evaluation->sizing)
-                                      : cs_sizing_subject(evaluation->sizing, "client/Log in");
-    way->service = way->service == NULL ? cs_sizing_compared(evaluation->sizing)
-                   : f->service == NULL && way->service->whole != NULL ? way->service->whole
-                                                                       : way->service;
+    const struct cs_sizing *sizing = cs_full_sizing(evaluation);
+    const struct cs_sizing_service *login = cs_sizing_most_down(sizing, "client/Log in");
+    way->service = f->service != NULL || login == NULL ? cs_sizing_compared(sizing) : login;
+    it->cases = cs_design_cases_of(f->arena, f->goals, way->standings, sizing);
+    way->chances = cs_chances_of(f->arena, &it->cases);
     it->evaluation = evaluation;
 }
 
@@ -323,17 +323,15 @@ static void choose(const struct finding *f)
     for (struct cs_found_way *it = f->ways->found; it < f->ways->found + f->ways->count; it++) {
         if (it->evaluation != NULL && it->built.way.budget == CS_BUDGET_KEPT &&
             !(f->wants_all && it->built.way.is_forbidden)) {
-            contenders[count++] = (struct cs_contender){&it->built.way, it->built.design,
-                                                        it->evaluation->sizing};
+            contenders[count++] = (struct cs_contender){&it->built.way, it->cases};
         }
     }
     if (count == 0) {
         struct cs_found_way *it = f->ways->present;
-        contenders[count++] = (struct cs_contender){&it->built.way, it->built.design,
-                                                    it->evaluation->sizing};
+        contenders[count++] = (struct cs_contender){&it->built.way, it->cases};
     }
     struct cs_architectures *result = f->ways->result;
-    cs_ways_choose(f->arena, f->goals, contenders, count, result);
+    cs_ways_choose(f->arena, contenders, count, result);
     int fewest = cs_score_of(f->goals, result->choice->standings).faults + 1;
     for (struct cs_found_way *it = f->ways->found; it < f->ways->found + f->ways->count; it++) {
         const struct cs_way *way = &it->built.way;
@@ -433,9 +431,6 @@ static const struct cs_other_architecture *describe(const struct finding *f,
                             cs_prices_compare(&other->way.estimate, &present->estimate) < 0
                         ? CS_OTHER_CHEAPER
                         : CS_OTHER_CLOSER;
-    other->measure = cs_way_weakest_assumption(
-        f->arena, f->goals,
-        &(struct cs_contender){&other->way, it->built.design, it->evaluation->sizing});
     return other;
 }
 

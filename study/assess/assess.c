@@ -4,12 +4,13 @@
 #include <float.h>
 #include <string.h>
 
+#include "campaign/uncertainty.h"
 #include "study/architectures/ways.h"
 #include "study/assess/choice.h"
-#include "study/assess/doubts.h"
 #include "study/assess/operators.h"
 #include "study/assess/progress.h"
 #include "study/assess/stages.h"
+#include "study/evaluation/chances.h"
 #include "study/evaluation/failures/table.h"
 
 enum { EVALUATIONS_BESIDE = 8 }; /* of a choice for another budget, or for one target alone */
@@ -176,19 +177,78 @@ static const struct cs_weak_points *weak_points_of(const struct cs_search *searc
 
 /* Adds what only reports need. False when the user interrupted it. */
 static bool examine(const struct cs_search *search, const struct cs_confirmed *design,
-                    bool wants_weak_points, bool is_answer, struct cs_examined *examined)
+                    bool wants_weak_points, struct cs_examined *examined)
 {
     const struct cs_evaluation *it = design->evaluation;
+    const struct cs_design_cases cases = cs_design_cases_of(
+        search->arena, &search->evaluator->goals, design->combination->standings,
+        cs_full_sizing(it));
     *examined = (struct cs_examined){
         .combination = design->combination,
-        .sizing = cs_full_sizing(it, is_answer || wants_weak_points ||
-                                         !search->evaluator->may_add_years),
+        .sizing = cases.sizing,
+        .chances = cs_chances_of(search->arena, &cases),
         .points = wants_weak_points ? weak_points_of(search, design) : NULL,
         .by_service = judge_services(search, it),
         .review = cs_source_review(search->arena, search->upgrades->source, design->changes, NULL),
         .method = cs_method_option(it),
         .n_missed = it->table == NULL ? 0 : cs_count_missed(it->table)};
     return examined->by_service != NULL && (examined->points != NULL || !wants_weak_points);
+}
+
+static struct cs_doubt_case with_rates(struct cs_arena *arena, const struct cs_assessment *it,
+                                       const struct cs_sizing_guess *guess, double factor)
+{
+    double *us = CS_NEW_ARRAY(arena, double, 2 * it->n_subjects);
+    for (size_t i = 0; i < 2 * it->n_subjects; i++) {
+        const struct cs_sizing *sizing = (i < it->n_subjects ? it->before : it->after).sizing;
+        us[i] = cs_downtime_with_rates(
+            cs_sizing_most_down(sizing, it->subjects[i % it->n_subjects].id),
+            guess == NULL ? NULL : guess->key, factor);
+    }
+    struct cs_doubt_case found = {guess == NULL ? NULL : guess->title,
+                                  factor,
+                                  us,
+                                  us + it->n_subjects,
+                                  false,
+                                  it->n_goals > 0,
+                                  it->n_steps > 0};
+    bool misses = false;
+    for (size_t g = 0; g < it->n_goals; g++) {
+        const struct cs_goal *goal = &it->goals[g];
+        const bool is_yearly = goal->kind == CS_GOAL_AVAILABILITY;
+        const enum cs_target_result after = it->after.combination->standings[g].result;
+        const bool is_met = is_yearly ? found.after_us[goal->subject] <= (double)goal->allowed
+                                      : after == CS_TARGET_MET || after == CS_TARGET_NONE;
+        misses = misses || (is_yearly && !is_met);
+        found.meets_availability = (found.meets_availability || is_yearly) && !misses;
+        found.meets_all = found.meets_all && is_met;
+        found.needs_no_change &= is_yearly ? found.before_us[goal->subject] <= (double)goal->allowed
+                                           : it->before.combination->standings[g].result == after;
+    }
+    found.needs_no_change &= found.meets_availability;
+    return found;
+}
+
+/* For programs: all assumed rates, then the three that matter most, higher and lower. */
+static void add_doubts(struct cs_arena *arena, struct cs_assessment *it)
+{
+    enum { MOST = 2 * (1 + 3) };
+    const double factor = 3.0;
+    const struct cs_sizing_sensitivity *lead =
+        &cs_sizing_most_down(it->after.sizing, it->subjects[it->lead].id)->sensitivity;
+    struct cs_doubt_case *cases = CS_NEW_ARRAY(arena, struct cs_doubt_case, MOST);
+    it->doubts = cases;
+    for (const struct cs_sizing_guess *guess = lead->guesses;
+         guess < lead->guesses + lead->n_guesses && it->n_doubts < MOST; guess++) {
+        if (guess->about != CS_GUESS_RATE || strcmp(guess->provenance, "assumed") != 0 ||
+            guess->high_us == guess->low_us) {
+            continue;
+        }
+        for (int pass = it->n_doubts > 0; pass < 2; pass++) {
+            cases[it->n_doubts++] = with_rates(arena, it, pass == 0 ? NULL : guess, factor);
+            cases[it->n_doubts++] = with_rates(arena, it, pass == 0 ? NULL : guess, 1.0 / factor);
+        }
+    }
 }
 
 /* ---- The assessment ---- */
@@ -272,13 +332,12 @@ const struct cs_assessment *cs_assess(struct cs_arena *arena,
         return NULL;
     }
     begin_stage(request, STAGE_WEAK_POINTS);
-    if (!examine(search, ends.before, request->wants_weak_points, ends.after == ends.before,
-                 &it->before)) {
+    if (!examine(search, ends.before, request->wants_weak_points, &it->before)) {
         return NULL;
     }
     it->after = it->before;
     if (ends.after != ends.before &&
-        !examine(search, ends.after, request->wants_weak_points, true, &it->after)) {
+        !examine(search, ends.after, request->wants_weak_points, &it->after)) {
         return NULL;
     }
     for (size_t g = 0; g < it->n_goals && it->backup_premise == NULL; g++) {
@@ -288,9 +347,7 @@ const struct cs_assessment *cs_assess(struct cs_arena *arena,
     }
     begin_stage(request, STAGE_DOUBTS);
     cs_operators_try(search, ends.after->set, it);
-    if (!cs_doubts_find(&ends, it)) {
-        return NULL;
-    }
+    add_doubts(arena, it);
     add_search(&ends, it);
     return it;
 }

@@ -64,8 +64,9 @@ struct cs_upgrade_step {
 
 /* The design as it is, or as it is recommended, examined in full. */
 struct cs_examined {
-    const struct cs_combination *combination;  /* with the figures of `sizing` */
-    const struct cs_sizing *sizing;            /* from fresh seeds, as `campaign --years --seed` */
+    const struct cs_combination *combination; /* with the figures of `sizing` */
+    const struct cs_sizing *sizing;           /* from fresh seeds, as `campaign --years --seed` */
+    struct cs_chances chances;
     const struct cs_weak_points *points;       /* NULL unless asked for; as it is: with pairs */
     size_t n_missed;                           /* single failures that miss a limit for outages */
     const struct cs_goal_standing *by_service; /* in the order of `service_goals` */
@@ -79,9 +80,7 @@ struct cs_doubt_case {
     double factor;                      /* 3 or 1/3 */
     const double *before_us, *after_us; /* by subject: downtime a year without and with the steps */
     bool meets_availability, meets_all; /* with the steps; both false without such targets */
-    /* The combination that would meet all targets for availability then, and do as well for the
-     * others; NULL: the same one, or none does. It has its price, and no figures. */
-    const struct cs_combination *other_choice;
+    bool needs_no_change;               /* the design as it is would do as well */
 };
 
 /* A place of the operators that changes the answer, where the design gives them none. */

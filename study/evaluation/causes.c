@@ -7,12 +7,6 @@
 #include "models/actions/hazards.h"
 #include "study/evaluation/failures/table.h"
 
-bool cs_is_rate_assumed(const struct cs_hazard *hazard)
-{
-    return !hazard->never && hazard->kind != CS_HZ_UPDATES &&
-           hazard->every.provenance == CS_PROV_ASSUMED;
-}
-
 /* `causes->count` if there is none. */
 static size_t place_of(const struct cs_causes *causes, const char *title)
 {
@@ -41,7 +35,6 @@ static void add_cause(struct cs_arena *arena, const struct cs_hazard *hazard,
         causes->count++;
     }
     sum.us += cause.us;
-    sum.assumed_us += hazard != NULL && cs_is_rate_assumed(hazard) ? cause.us : 0.0;
     sum.seen += cause.seen;
     for (; at > 0 && causes->kinds[at - 1].us < sum.us; at--) {
         causes->kinds[at] = causes->kinds[at - 1];
@@ -61,10 +54,10 @@ struct cs_causes cs_causes_of_service(struct cs_arena *arena, const struct cs_de
         for (int h = 0; h < design->n_hazards && hazard == NULL; h++) {
             hazard = strcmp(design->hazards[h].name, it->name) == 0 ? &design->hazards[h] : NULL;
         }
-        add_cause(arena, hazard,
-                  (struct cs_cause_kind){it->title, (double)it->downtime_us, 0.0,
-                                         it->outages * sizing->years},
-                  &causes);
+        add_cause(
+            arena, hazard,
+            (struct cs_cause_kind){it->title, (double)it->downtime_us, it->outages * sizing->years},
+            &causes);
     }
     return causes;
 }
@@ -106,10 +99,9 @@ static struct cs_causes causes_in_table(struct cs_arena *arena, const struct cs_
         for (size_t k = 0; k < failure->n_outages; k++) {
             const struct cs_weak_outage *it = &failure->outages[k];
             if (it->service == &table->services[worst] && it->downtime_per_year > 0.0) {
-                add_cause(
-                    arena, table->singles[i].failure->hazard,
-                    (struct cs_cause_kind){failure->title, yearly(failure, it), 0.0, HUGE_VAL},
-                    &causes);
+                add_cause(arena, table->singles[i].failure->hazard,
+                          (struct cs_cause_kind){failure->title, yearly(failure, it), HUGE_VAL},
+                          &causes);
             }
         }
     }

@@ -33,7 +33,4 @@ struct cs_cause_kind cs_cause_named(const struct cs_causes *causes, const char *
  * chance. */
 bool cs_is_same_downtime(const struct cs_causes *from, const struct cs_causes *to);
 
-/* Whether the failure's rate is assumed. Planned work is no failure. */
-bool cs_is_rate_assumed(const struct cs_hazard *hazard);
-
 #endif

@@ -45,13 +45,24 @@ static const struct cs_sizing *run_years(struct cs_arena *arena, const struct cs
                               : cs_campaign_size(arena, years->campaign, years->tally, false);
 }
 
-const struct cs_sizing *cs_few_years(struct cs_arena *arena, const struct cs_evaluator *evaluator,
-                                     const struct cs_scenario *scenario, uint64_t years,
-                                     const struct cs_workers *workers)
+/* With CS_FEW_YEARS it has other random numbers than the user's. NULL: it was interrupted. */
+static const struct cs_sizing *few_years(struct cs_arena *arena,
+                                         const struct cs_evaluator *evaluator,
+                                         const struct cs_scenario *scenario, uint64_t years,
+                                         const struct cs_workers *workers)
 {
     struct cs_plan_of_years plan = cs_plan_for_years(
         years, evaluator->plan.options.seed + (years == CS_FEW_YEARS ? SEARCH_SEED : 0), *workers);
     plan.options.method = CS_METHOD_CONTROLLED;
+    plan.is_method_given = true;
+    return run_years(arena, scenario, plan, &(struct cs_years){0});
+}
+
+const struct cs_sizing *cs_plain_years(struct cs_arena *arena, const struct cs_scenario *scenario,
+                                       uint32_t years)
+{
+    struct cs_plan_of_years plan = cs_plan_for_years(years, scenario->seed, cs_serial_workers);
+    plan.options.method = CS_METHOD_PLAIN;
     plan.is_method_given = true;
     return run_years(arena, scenario, plan, &(struct cs_years){0});
 }
@@ -109,14 +120,13 @@ static bool confirm_years(struct cs_arena *arena, const struct cs_evaluator *eva
     return true;
 }
 
-struct cs_sizing *cs_full_sizing(const struct cs_evaluation *evaluation, bool has_cross_check)
+struct cs_sizing *cs_full_sizing(const struct cs_evaluation *evaluation)
 {
-    struct cs_years years = evaluation->years;
-    struct cs_plan_of_years *plan = CS_COPY_ARRAY(years.arena, years.plan, 1);
     bool agree = true; /* the result marks the services for which it doesn't */
-    plan->skips_check = !has_cross_check;
-    years.plan = plan;
-    return cs_years_result(&years, &agree);
+    if (*evaluation->full == NULL) {
+        *evaluation->full = cs_years_result(&evaluation->years, &agree);
+    }
+    return *evaluation->full;
 }
 
 const char *cs_method_option(const struct cs_evaluation *evaluation)
@@ -161,14 +171,15 @@ const struct cs_evaluation *cs_evaluate(struct cs_arena *arena,
     scenario->seed = evaluator->plan.options.seed;
     struct cs_evaluation *it = CS_NEW(arena, struct cs_evaluation);
     it->scenario = scenario;
+    it->full = CS_NEW(arena, struct cs_sizing *);
     it->judged = cs_judged_new(arena, goals);
     if (!judge_failures(arena, goals, effort, workers, it)) {
         return NULL;
     }
     if (effort.downtime == CS_BY_FEW_YEARS) {
-        const struct cs_sizing *sizing = cs_few_years(
-            arena, evaluator, cs_source_campaign(arena, source, changes, NULL), effort.years,
-            workers);
+        const struct cs_sizing *sizing = few_years(arena, evaluator,
+                                                   cs_source_campaign(arena, source, changes, NULL),
+                                                   effort.years, workers);
         if (sizing == NULL) {
             return NULL;
         }

@@ -45,7 +45,8 @@ struct cs_evaluation {
     const struct cs_weak_search *table; /* of the failures that have a limit; NULL: none has */
     /* Only after CS_BY_YEARS. */
     struct cs_years years;
-    const struct cs_sizing *sizing; /* without a cross-check */
+    const struct cs_sizing *sizing; /* without the plausible cases */
+    struct cs_sizing **full;        /* for cs_full_sizing */
 };
 
 /* The source's design with the changes, which must load. The result is the arena's; NULL when the
@@ -55,15 +56,12 @@ const struct cs_evaluation *cs_evaluate(struct cs_arena *arena,
                                         const struct cs_source *source, struct cs_changes changes,
                                         struct cs_effort effort, const struct cs_workers *workers);
 
-/* The campaign of CS_BY_FEW_YEARS for any scenario. With CS_FEW_YEARS it has other random numbers
- * than the user's. NULL: the user interrupted it. */
-const struct cs_sizing *cs_few_years(struct cs_arena *arena, const struct cs_evaluator *evaluator,
-                                     const struct cs_scenario *scenario, uint64_t years,
-                                     const struct cs_workers *workers);
+/* A short campaign in this thread, for what hardly varies. */
+const struct cs_sizing *cs_plain_years(struct cs_arena *arena, const struct cs_scenario *scenario,
+                                       uint32_t years);
 
-/* The whole result of its years, in their arena. The analytic cross-check, and with it the
- * sensitivity, takes about half as long as 1,000 years. */
-struct cs_sizing *cs_full_sizing(const struct cs_evaluation *evaluation, bool has_cross_check);
+/* The whole result of its years, in their arena, with the plausible cases. It is made once. */
+struct cs_sizing *cs_full_sizing(const struct cs_evaluation *evaluation);
 
 /* The value of --method with which `campaign` repeats the years; NULL: it needs none. */
 const char *cs_method_option(const struct cs_evaluation *evaluation);

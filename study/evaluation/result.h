@@ -52,11 +52,17 @@ struct cs_goal_standing {
                                    help; NULL */
 };
 
+/* The shares of the plausible cases in which a design meets its goals, from 0 to 1. */
+struct cs_chances {
+    const double *each; /* by goal; -1: nothing tests it, or its limit can't be judged */
+    double all;
+    const struct cs_sizing_guess *measure; /* tells most about those that are open; NULL: none is */
+};
+
 /* Downtime by kind of failure. */
 struct cs_cause_kind {
     const char *title; /* "storage failure" */
     double us;         /* a year */
-    double assumed_us; /* of that, after failures whose rate is assumed */
     double seen;       /* outages in the campaign; of a table, infinity */
 };
 

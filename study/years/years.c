@@ -430,11 +430,11 @@ static void add_review(struct cs_arena *arena, const struct cs_scenario *scenari
     sizing->review_command = scenario->review_command;
 }
 
-bool cs_years_judge(struct cs_arena *arena, const struct cs_plan_of_years *plan,
-                    const struct cs_campaign *campaign, struct cs_sizing *sizing)
+bool cs_years_judge(struct cs_arena *arena, const struct cs_campaign *campaign,
+                    struct cs_sizing *sizing)
 {
     add_review(arena, campaign->scenario, sizing);
-    if (sizing->partial || plan->skips_check) { /* nobody waits for it after Ctrl-C */
+    if (sizing->partial) { /* nobody waits for it after Ctrl-C */
         cs_targets_judge(sizing);
         return true;
     }
@@ -476,7 +476,7 @@ struct cs_sizing *cs_years_result(const struct cs_years *years, bool *agree)
         add_review(years->arena, years->scenario, sizing);
         cs_targets_judge(sizing);
     } else {
-        *agree = cs_years_judge(years->arena, years->plan, years->campaign, sizing);
+        *agree = cs_years_judge(years->arena, years->campaign, sizing);
     }
     sizing->reason = cs_reason_of_method(years->arena, years->plan, years->campaign, years->tally,
                                          years->part.seen);

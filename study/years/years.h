@@ -23,7 +23,6 @@ struct cs_plan_of_years {
     uint32_t precision_ppm; /* 0: none is asked for */
     bool is_open_ended;     /* the precision alone says how long it is: `replications` is a limit */
     bool is_fitted;         /* the pilot says how long it is (enough.h): the same holds */
-    bool skips_check;       /* the result has no analytic cross-check, and so no sensitivity */
     uint64_t shard, shards; /* the shard that is wanted: 1 ... shards; 0: all */
     const char *checkpoint; /* for the caller: the file to save it in, and to resume from; NULL */
     const char *part;       /* for the caller: the file to write the shard to; NULL */
@@ -136,7 +135,7 @@ const char *cs_reason_of_method(struct cs_arena *arena, const struct cs_plan_of_
 
 /* Adds the design's errors, the verdicts on its targets and the analytic cross-check to a result.
  * False when the cross-check disagrees. */
-CS_MUST_USE bool cs_years_judge(struct cs_arena *arena, const struct cs_plan_of_years *plan,
-                                const struct cs_campaign *campaign, struct cs_sizing *sizing);
+CS_MUST_USE bool cs_years_judge(struct cs_arena *arena, const struct cs_campaign *campaign,
+                                struct cs_sizing *sizing);
 
 #endif

@@ -324,6 +324,18 @@ Test(campaign, swarms_are_no_disagreement)
     }
 }
 
+/* Takeover times are uncertain as long as they are assumed. */
+static void know_takeovers(const struct cs_scenario *scenario)
+{
+    struct cs_design *design = (struct cs_design *)scenario->design;
+    for (int i = 0; i < design->n_resources; i++) {
+        design->resources[i].timings[CS_T_ONLINE_TIME].provenance = CS_PROV_MEASURED;
+    }
+    for (int i = 0; i < design->n_components; i++) {
+        design->components[i].timings[CS_T_START_TIME].provenance = CS_PROV_MEASURED;
+    }
+}
+
 /* Nothing is in doubt: no range. All may be wrong by ten: a wide one. */
 Test(campaign, doubt_is_carried_to_the_answer)
 {
@@ -334,6 +346,7 @@ Test(campaign, doubt_is_carried_to_the_answer)
         for (int h = 0; h < design->n_hazards; h++) {
             design->hazards[h].doubt = k == 0 ? 1 : 10;
         }
+        know_takeovers(scenario);
         const struct cs_campaign *campaign = NULL;
         struct cs_sizing *sizing = size(scenario, CS_METHOD_PLAIN, 20, &campaign);
         struct cs_opinion_options options = {.depth = 1, .draws = 8};
@@ -356,11 +369,12 @@ Test(campaign, one_guess_about_two_servers_is_wrong_about_both)
     struct cs_sizing *sizing = cs_campaign_size(arena, campaign,
                                                 cs_test_run(arena, campaign, 0, 100), false);
     struct cs_opinion_options asked = {.depth = 2, .draws = 32};
+    know_takeovers(scenario);
     for (int h = 0; h < scenario->design->n_hazards; h++) {
         struct cs_hazard *hazard = &((struct cs_hazard *)scenario->design->hazards)[h];
         cs_time known = cs_dist_mean(&hazard->repair.dist);
         hazard->doubt = 3;
-        hazard->repair_between = (struct cs_between){known, known};
+        hazard->repair_between = (struct cs_between){known, known, CS_RANGE_LIMITS};
     }
     cr_expect(cs_campaign_judge(arena, campaign, &asked, sizing));
     double ratio = sizing->doubt_high_us / sizing->doubt_low_us; /* 9^0.9 squared is 52 */
@@ -386,9 +400,10 @@ Test(campaign, a_guess_means_what_the_other_number_would_say)
             hazard->doubt = 1;
             if (strcmp(hazard->name, "StorageFailure") == 0) { /* twice as slow, or as often */
                 *between = (struct cs_between){lasts == 1 ? mean : mean / 2,
-                                               lasts == 1 ? 2 * mean : mean};
+                                               lasts == 1 ? 2 * mean : mean, CS_RANGE_LIMITS};
             }
         }
+        know_takeovers(scenario);
         struct cs_sizing *sizing = size(scenario, false, 20, &campaign);
         const struct cs_opinion_options options = {.depth = 2, .draws = 8};
         (void)!cs_campaign_judge(arena, campaign, &options, sizing);
@@ -399,7 +414,7 @@ Test(campaign, a_guess_means_what_the_other_number_would_say)
         double expected = lasts == 1 ? solved->twice_slow_us : solved->twice_often_us;
         cr_expect_str_eq(guess->name, "StorageFailure");
         cr_expect_str_eq(solved->name, "StorageFailure");
-        cr_expect_eq(guess->lasts, lasts == 1);
+        cr_expect_eq(guess->about, lasts == 1 ? CS_GUESS_REPAIR : CS_GUESS_RATE);
         cr_expect_float_eq(width, expected, 0.01 * expected, "%g, not %g", width, expected);
     }
 }

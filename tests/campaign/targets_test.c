@@ -27,8 +27,8 @@ Test(targets, what_is_sure_is_told_from_what_is_not)
             .target = {.availability = 0.9990}};
         struct cs_sizing sizing = {.years = 1000, .services = &service, .n_services = 1};
         if (rows[i].most > 0) {
-            service.target.doubt_low_us = DOWN(rows[i].most);
-            service.target.doubt_high_us = DOWN(rows[i].least);
+            service.sensitivity.doubt_low_us = DOWN(rows[i].most);
+            service.sensitivity.doubt_high_us = DOWN(rows[i].least);
         }
         cs_targets_judge(&sizing);
         cr_expect_eq(service.target.result, rows[i].result, "row %zu: %d", i,

@@ -16,13 +16,12 @@ Test(architectures, the_cheapest_way_that_meets_the_targets_is_chosen)
            "[\"single-server\",\"price\",null]");
     expect(COMPARE "--target 'Log in=99.975%' --price architecture:failover-pair=9000 --price "
                    "architecture:cluster=8000 --price mirror=500 " CHOICE,
-           0, "[\"cluster\",\"price\",\"the rate of ");
+           0, "[\"cluster\",\"price\",\"MTBF of ");
 }
 
-Test(architectures, a_lead_that_rests_on_assumed_times_is_too_close_to_call)
+Test(architectures, a_small_lead_is_not_paid_for_and_the_choice_is_close)
 {
-    expect(SERVER "@ compare d.json --architectures " CHOICE, 0,
-           "[\"failover-pair\",\"tie\",\"the takeover time of ");
+    expect(SERVER "@ compare d.json --architectures " CHOICE, 0, "[\"failover-pair\",\"tie\",\"M");
 }
 
 Test(architectures, the_first_screen_has_the_design_as_it_is_and_the_changes_of_each_way)

@@ -84,13 +84,10 @@ Test(assess, the_cheapest_choice_names_the_unpriced_purchases_that_help)
 
 Test(assess, a_narrowly_met_target_depends_on_the_assumed_rates)
 {
-    expect(DESIGN ASSESS FEW
-           "--target App=99.98% --save s.json | tr -s ' \\n' ' ' >o; grep -o "
-           "-e 'only if the assumed failure rates' -e '3 times higher' -e 'of the . variations' "
-           "-e 'saved unchanged' o",
-           0,
-           "only if the assumed failure rates\n3 times higher\nof the 3 variations\nsaved "
-           "unchanged\n");
+    expect(DESIGN ASSESS FEW "--target App=99.98% --save s.json | tr -s ' \\n' ' ' >o; grep -o "
+                             "-e 'only if the assumed failure rates' -e 'target is met: . of 10' "
+                             "-e 'saved unchanged' o",
+           0, "only if the assumed failure rates\ntarget is met: 3 of 10\nsaved unchanged\n");
 }
 
 Test(assess, footage_that_is_not_recorded_is_not_destroyed)
@@ -183,7 +180,7 @@ Test(assess, a_budget_buys_the_best_that_fits_and_names_what_more_would_buy)
     "@ init design d.json --template xprotect --recording-servers 1 "                              \
     "--failover-recording-servers 0 >o; " ASSESS                                                   \
     "--forbid witness --forbid mirror --forbid switch --forbid monitoring --forbid node "          \
-    "--forbid stay --forbid monitor --target 'Log in=99.96%' --report r.md --json "
+    "--forbid stay --forbid monitor --target 'Log in=99.96%' --json "
 
 Test(assess, a_target_that_another_use_of_the_budget_meets_is_not_out_of_reach)
 {
@@ -192,16 +189,13 @@ Test(assess, a_target_that_another_use_of_the_budget_meets_is_not_out_of_reach)
                        "jq -r '.summary | .headline, .sentence' a | grep -o -e 'out of reach' "
                        "-e 'cannot be met as well' -e 'for 6,000, the target of log-in'",
            0, "[[\"controller\"],null]\ncannot be met as well\nfor 6,000, the target of log-in\n");
-    expect("grep 'hardware failure 3 times as often |' r.md | cut -d'|' -f5", 0,
-           " Missed, as with the assumed rates \n");
 }
 
 Test(assess, a_step_that_only_an_outage_limit_needs_says_so)
 {
     expect(TWO_CHANGES "--forbid storage-shutdown --target Recording=3m >a; "
-                       "jq -c '[.summary.steps[].reason | test(\"chosen to come closer\")]' a; "
-                       "grep 'All assumed failures 3 times less often |' r.md | cut -d'|' -f5",
-           0, "[true,false]\n None. Only the outage limits then need change 1 \n");
+                       "jq -c '[.summary.steps[].reason | test(\"chosen to come closer\")]' a",
+           0, "[true,false]\n");
 }
 
 Test(assess, the_uncertainty_of_few_years_adds_no_step)
@@ -256,11 +250,11 @@ Test(assess, the_screen_has_the_warnings_and_assumptions_that_decide)
            0, "true\nfalse\n");
 }
 
-Test(assess, a_choice_that_other_rates_reverse_is_too_close_to_call)
+Test(assess, the_changes_have_a_chance_and_an_input_to_measure)
 {
     expect(DESIGN ASSESS FEW
            "--target App=99.987% --price monitoring=100 --json | jq -r .summary.robustness | "
-           "grep -c 'too close to call: .* change 1 would not be needed. Find out first how '",
+           "grep -c 'the changes meet the target: [1-9] of 10 .* Find out first: the MTBF of '",
            0, "1\n");
 }
 

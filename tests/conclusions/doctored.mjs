@@ -62,6 +62,7 @@ export const DOCTORS = {
     downtimeAsDesigned: moreDowntime(/ campaign /),
     downtimeOfSavedDesign: moreDowntime(/ campaign /),
     downtimeOfSteps: moreDowntime(/ campaign /),
+    tripledRates: moreDowntime(/ campaign /),
     frequencyOfLongOutages: moreMisses(1.5),
     frequencyOfDataLoss: moreMisses(4), // a campaign has about ten losses
     replayOfRows: longerRows,

@@ -10,6 +10,7 @@ import oneFigure from './properties/one-figure.mjs';
 import outOfReach from './properties/out-of-reach.mjs';
 import planSafe from './properties/plan-safe.mjs';
 import reproducible from './properties/reproducible.mjs';
+import rescaled from './properties/rescaled.mjs';
 import sameHardware from './properties/same-hardware.mjs';
 import statusFollows from './properties/status-follows.mjs';
 import worst from './properties/worst.mjs';
@@ -26,6 +27,7 @@ import worst from './properties/worst.mjs';
 /** The checks of each property. @type {Record<string, Check[]>} */
 export const PROPERTIES = {
     'reproducible': reproducible,
+    'rescaled': rescaled,
     'advice-works': adviceWorks,
     'commands-agree': commandsAgree,
     'flaws-found': flawsFound,

@@ -29,10 +29,11 @@ static struct cs_text first_page(const struct cs_sizing_result *result)
 static void set_target(struct cs_sizing *sizing, size_t service, double allowed,
                        enum cs_target_result result)
 {
-    sizing->services[service].target = (struct cs_sizing_target){.availability = 1 - allowed / YEAR,
-                                                                 .result = result,
-                                                                 .doubt_low_us = 10 * MINUTE,
-                                                                 .doubt_high_us = 300 * MINUTE};
+    struct cs_sizing_service *it = &sizing->services[service];
+    it->target = (struct cs_sizing_target){
+        .availability = 1 - allowed / YEAR, .result = result, .chance = 0.7};
+    it->sensitivity.doubt_low_us = 10 * MINUTE;
+    it->sensitivity.doubt_high_us = 300 * MINUTE;
 }
 
 static void expect_page(struct cs_sizing *sizing, const char *const *texts)
@@ -59,8 +60,8 @@ Test(campaign_page, the_most_important_missed_target_is_the_headline)
         sizing, "**Log-in misses its target of 99.9804 % by 10 min of downtime per year.**",
         " Also missed: Configuration.", "\n## 2 of 3 targets missed (",
         "| **Missed by 10 min** |\n| **Configuration** | **99.9968 % (17 min)** | **57 min** "
-        "| 10 min – 5 h | **Missed by 40 min** |\n| Live and playback | ",
-        "\n| Events and alarms | 99.9049 % (8 h 20 min) | **38 min** | 10 min – 5 h | Met |\n",
+        "| 10 min to 5 h | **Missed by 40 min** |\n| Live and playback | ",
+        "\n| Events and alarms | 99.9049 % (8 h 20 min) | **38 min** | 10 min to 5 h | Met |\n",
         "\nDot: downtime. Line: target.");
     cs_arena_free(arena);
 }
@@ -77,9 +78,9 @@ Test(campaign_page, says_what_would_decide_about_a_target)
                 "**\n\nAbout 1,300 more simulated years would decide. All other targets are met.",
                 "\n## 1 of 2 targets undecided (");
     set_target(sizing, 0, 200 * MINUTE, CS_TARGET_UNCERTAIN);
-    EXPECT_PAGE(
-        sizing, "**Log-in meets its target of 99.9619 % only if the failure rates are right.**\n\n",
-        " The result depends on an assumption: the MTTR of Storage (", "| Met, uncertain |");
+    EXPECT_PAGE(sizing,
+                "**Log-in meets its target of 99.9619 % only if the failure rates are right.**\n\n",
+                " The target is met in 7 of 10 plausible cases.", "| Met, uncertain |");
     set_target(sizing, 0, 400 * MINUTE, CS_TARGET_MET);
     EXPECT_PAGE(
         sizing,

@@ -233,7 +233,6 @@ Test(campaign_summary, all_formats_show_the_same_comparison)
         const struct cs_comparison_summary *summary = cs_summarize_comparison(&words, all);
         const struct formats formats = make_formats(&(struct cs_sizing_result){.comparison = all});
         EXPECT_ROW(&formats, summary->verdict.headline);
-        EXPECT_ROW(&formats, summary->verdict.sentence);
         for (size_t i = 0; i < summary->services.count; i++) {
             const struct cs_service_row *row = &summary->services.list[i];
             EXPECT_ROW(&formats, row->name, row->downtimes[0], row->downtimes[1], row->difference);

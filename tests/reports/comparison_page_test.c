@@ -51,11 +51,9 @@ Test(comparison_page, the_headline_says_what_the_better_one_saves)
 {
     struct cs_arena *arena = cs_arena_new(ARENA);
     struct cs_sizing_comparison *comparison = made_comparison(arena, &usual, 2);
-    EXPECT_PAGE(
-        comparison,
-        "**Design B (two nodes) saves 15 h 7 min of downtime per year for log-in.**\n\nThe result "
-        "depends on an assumption: the MTTR of Storage.\n",
-        "| Log in | 17 h | 1 h 53 min |", "| **15 h 7 min less** |");
+    EXPECT_PAGE(comparison,
+                "**Design B (two nodes) saves 15 h 7 min of downtime per year for log-in.**\n",
+                "| Log in | 17 h | 1 h 53 min |", "| **15 h 7 min less** |");
     struct cs_estimate *change = &comparison->differences[0].less_us[1];
     *change = (struct cs_estimate){-change->value, -change->high, -change->low, true};
     const struct cs_sizing *first = comparison->designs[0];

@@ -5,6 +5,8 @@
 
 #include <math.h>
 
+#include "campaign/cases.h"
+
 static const char *const clients[] = {"Log in", "Configuration", "Events and alarms",
                                       "Live and playback", "Log in by external provider"};
 static const char *const failures[] = {"Storage", "Server hardware", "SQL Server",
@@ -159,13 +161,19 @@ static void add_guesses(struct cs_arena *arena, const struct made_sizing *made,
         sizing->guesses[i] = (struct cs_sizing_guess){
             .name = sizing->processes[0].name,
             .title = sizing->processes[0].title,
-            .lasts = i == 0,
+            .key = i == 0 ? "repair" : "rate",
+            .about = i == 0 ? CS_GUESS_REPAIR : CS_GUESS_RATE,
             .value = i == 0 ? "lognormal(4h, 12h)" : "exponential(5y)",
             .provenance = i == 0 ? "assumed" : "given",
             .low_us = middle / (double)(3 - i),
             .high_us = middle * (double)(3 - i),
+            .ranks = cs_case_ranks(arena, i == 0 ? "repair" : "rate"),
         };
     }
+    sizing->services[0].sensitivity = (struct cs_sizing_sensitivity){
+        .guesses = sizing->guesses,
+        .n_guesses = sizing->n_guesses,
+        .measure = sizing->n_guesses > 0 ? sizing->guesses : NULL};
 }
 
 static void add_rates(struct cs_arena *arena, const struct made_sizing *made,

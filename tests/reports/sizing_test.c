@@ -183,9 +183,8 @@ Test(sizing, tells_what_to_mend_and_what_to_measure)
               "Largest possible improvement: without Storage, 1 h 10 min less downtime per year.");
     expect_in(
         &text,
-        "Largest uncertainty: MTTR of Storage (assumed: typically 4 h, rarely over 12 h). It alone "
-        "moves the downtime of log-in "
-        "between 38 min and 5 h 40 min per year. Measure it first.");
+        "Find out first: the MTTR of Storage (assumed: typically 4 h, rarely over 12 h). It alone "
+        "moves the downtime of log-in from 40 min to 6 h a year.");
     expect_in(&text, "MTBF of Storage");
     expect_in(&text, "  Total              1 h 53 min 20 s  100 %");
     expect_in(&text, "clustersim campaign made.json --years 100000\n");

@@ -172,7 +172,7 @@ Test(failures, mistakes_have_their_place_and_say_what_would_do)
          " 10s, 30s), exponential(20s), weibull(2, 5y), lognormal(4h, 12h), gamma(2, 3h), "
          "empirical(1h, 2h, 9h), mixture(0.9 4h, 0.1 2d).\n"
          "d.json:1:49: $.Failures.SystemCrash.Repair: \"Repair\" is not a member of SystemCrash. "
-         "Members: Every, On, At, Doubt.\n"},
+         "Members: Every, Observed, On, At, Doubt.\n"},
         {"\"Failures\": {\"ServerHardware\": {\"Every\": \"0s\"}}",
          "d.json:1:43: $.Failures.ServerHardware.Every: Found \"0s\", expected \"never\", "
          "or a time with a mean from 1 s to 285 years.\n"},

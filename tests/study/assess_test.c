@@ -230,7 +230,7 @@ Test(assessing, campaigns_confirm_the_figures_of_the_steps)
     cr_assert_geq(it->n_doubts, 4);
     cr_expect(it->doubts[0].title == NULL && !it->doubts[0].meets_all);
     cr_expect_float_eq(it->doubts[0].after_us[0] / printed.value, 3.0, 0.3);
-    cr_expect(it->doubts[1].meets_all && it->doubts[1].other_choice->price.purchases == 0);
+    cr_expect(it->doubts[1].meets_all && !it->doubts[0].needs_no_change);
 }
 
 Test(assessing, outages_are_judged_by_the_failures_of_their_type)
@@ -356,8 +356,8 @@ Test(assessing, without_targets_it_takes_notable_steps_unless_it_is_interrupted)
 static struct cs_causes causes_of(double storage_s, double seen, double rest_s)
 {
     struct cs_cause_kind *kinds = CS_NEW_ARRAY(arena, struct cs_cause_kind, 2);
-    kinds[0] = (struct cs_cause_kind){"storage", storage_s * CS_SECOND, 0.0, seen};
-    kinds[1] = (struct cs_cause_kind){"rest", rest_s * CS_SECOND, 0.0, 1000.0};
+    kinds[0] = (struct cs_cause_kind){"storage", storage_s * CS_SECOND, seen};
+    kinds[1] = (struct cs_cause_kind){"rest", rest_s * CS_SECOND, 1000.0};
     return (struct cs_causes){{.value = kinds[0].us + kinds[1].us}, kinds, 2};
 }
 

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { Causes } from '../availability/causes';
+import { Ranges } from '../availability/ranges';
 import { forThePage } from '../design/hints';
 import { Applied } from '../parts/applied';
 import { ErrorNote } from '../parts/error-note';
@@ -106,7 +107,7 @@ function Start({ onStart }: { readonly onStart: () => void }) {
 
 function Answer({ result, children }: { readonly result: Result; children: ComponentChildren }) {
     const { warnings, steps, excluded, targets, remaining, subjects, robustness } = result.summary;
-    const { budget, operators, notTried } = result.summary;
+    const { budget, operators, notTried, ranges } = result.summary;
     return (
         <div class="answer">
             {warnings.map((text) => (
@@ -125,6 +126,7 @@ function Answer({ result, children }: { readonly result: Result; children: Compo
             )}
             <Statement heading="Where the operators are" text={operators} />
             <Statement heading="How sure it is" text={robustness} />
+            <Ranges ranges={ranges} />
             {notTried && <p class="rest">{notTried}</p>}
             {excluded && <p class="rest">{excluded}</p>}
         </div>

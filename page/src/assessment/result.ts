@@ -1,5 +1,5 @@
 /** What the page reads of `assess --json` and `assess --list --json`. */
-import type { Cause } from '../availability/screen';
+import type { Cause, Ranges } from '../availability/screen';
 import type { Design } from '../state/scenario';
 
 /** A change that the assessment can make. */
@@ -83,6 +83,7 @@ export interface Summary {
     readonly operators: string | null;
     readonly notTried: string | null;
     readonly robustness: string | null;
+    readonly ranges: Ranges;
     readonly choice: string | null;
     readonly excluded: string | null;
     readonly basis: string;

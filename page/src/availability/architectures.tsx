@@ -9,6 +9,7 @@ import { DocumentDialog } from '../share/document-dialog';
 import { DESIGN_FILE, fileOf, nameOf } from '../state/scenario';
 import type { View } from '../view';
 import { Progress } from './progress';
+import { Ranges } from './ranges';
 import type { ArchitecturesResult, ArchitecturesScreen } from './screen';
 import { useEstimate } from './use-estimate';
 import { STEPS, YEARS } from './years';
@@ -66,6 +67,7 @@ function Result(view: View) {
             {result && (
                 <>
                     <Table {...view} result={result} />
+                    <Ranges ranges={result.ranges} />
                     {remarksOf(result).map((text) => (
                         <p key={text} class="rest">
                             {forThePage(text)}
@@ -88,9 +90,9 @@ function Result(view: View) {
     );
 }
 
-function remarksOf({ closeCalls, notes, notCompared }: ArchitecturesResult): readonly string[] {
+function remarksOf({ certainty, notes, notCompared }: ArchitecturesResult): readonly string[] {
     return [
-        ...closeCalls.map(({ sentence }) => sentence),
+        ...(certainty ? [certainty] : []),
         ...notes,
         ...notCompared.map(({ title, reason }) => `${title}: ${reason}`),
     ];

@@ -6,6 +6,7 @@ import type { Design } from '../state/scenario';
 import type { View } from '../view';
 import { Limits } from './limits';
 import { Progress } from './progress';
+import { Ranges } from './ranges';
 import { rivalsOf } from './rivals';
 import type { ComparisonScreen } from './screen';
 import { useComparison } from './years';
@@ -72,6 +73,7 @@ function Pair({ program, scenario: { design }, rival }: Props) {
                         <Services screen={screen} name={name} />
                         {screen.notCompared && <p class="rest">{screen.notCompared}</p>}
                         <Limits limits={screen.targets} headings={['A', 'B']} />
+                        <Ranges ranges={screen.ranges} />
                         <Conclusions screen={screen} />
                     </div>
                     <Causes screen={screen} name={name} />

@@ -2,9 +2,9 @@
 import { useState } from 'preact/hooks';
 import { withMember } from '../design/limits';
 import { duration } from '../failures/duration';
-import { NumberField } from '../parts/field';
+import { NumberField, TextField } from '../parts/field';
 import { useCommand } from '../program/use-command';
-import { objectOf } from '../state/scenario';
+import { type Json, objectOf, textOf as textIn } from '../state/scenario';
 import type { View } from '../view';
 import { type Kind, kindsOf, meanOf, YEAR_S } from './rate-kinds';
 import './rates.css';
@@ -37,16 +37,44 @@ const TIMES = {
 };
 type Time = keyof typeof TIMES;
 const MEMBERS = Object.keys(TIMES) as readonly Time[];
+const HEADINGS = ['Failure', ...MEMBERS.map((time) => TIMES[time].heading), 'Observed'];
 
-function Cell({ kind, time, scenario, change }: View & { kind: Kind; time: Time }) {
+type Row = View & { readonly kind: Kind };
+
+function give({ kind, scenario, change }: Row, member: string, value: Json | undefined) {
+    const all = objectOf(scenario.design.Failures);
+    const own = withMember(objectOf(all[kind.id]), member, value);
+    const design = withMember(scenario.design, 'Failures', withMember(all, kind.id, own));
+    change({ ...scenario, design });
+}
+
+function givenOf({ kind, scenario }: Row) {
+    return objectOf(objectOf(scenario.design.Failures)[kind.id]);
+}
+
+/** The program reads the text, and says what is wrong with it. */
+function Observed(row: Row) {
+    return (
+        <td>
+            <TextField
+                class="observed"
+                aria-label={`Observed: ${row.kind.title}`}
+                value={textIn(givenOf(row).Observed)}
+                onChange={({ value }) => {
+                    give(row, 'Observed', value.trim() || undefined);
+                }}
+            />
+        </td>
+    );
+}
+
+function Cell({ time, ...row }: Row & { readonly time: Time }) {
+    const { kind } = row;
     const { label, unit, unit_s, min, max, textOf } = TIMES[time];
     const used = kind.times[time];
     if (!used.length) {
         return <td class="explained">by itself</td>;
     }
-    const { design } = scenario;
-    const all = objectOf(design.Failures);
-    const given = objectOf(all[kind.id]);
     const inUnits = (mean: number | undefined, digits: number) =>
         mean === undefined ? '' : String(Number((mean / unit_s).toPrecision(digits)));
     // Redundant parts can have other defaults than the rest of their kind.
@@ -54,10 +82,7 @@ function Cell({ kind, time, scenario, change }: View & { kind: Kind; time: Time 
     const range = [...new Set([means[0], means.at(-1)].map((one) => inUnits(one, 2)))].join('–');
     const enter = (field: HTMLInputElement) => {
         if (field.reportValidity() && (field.value || !kind.isOwn)) {
-            const text = field.value ? textOf(field.valueAsNumber) : undefined;
-            const own = withMember(given, time, text);
-            const next = withMember(design, 'Failures', withMember(all, kind.id, own));
-            change({ ...scenario, design: next });
+            give(row, time, field.value ? textOf(field.valueAsNumber) : undefined);
         }
     };
     return (
@@ -68,7 +93,7 @@ function Cell({ kind, time, scenario, change }: View & { kind: Kind; time: Time 
                     {...{ min, max }}
                     step="any"
                     placeholder={range || (used.includes('never') ? 'never' : 'see JSON')}
-                    value={inUnits(meanOf(given[time]), 4)}
+                    value={inUnits(meanOf(givenOf(row)[time]), 4)}
                     onChange={enter}
                 />
                 {unit}
@@ -102,12 +127,13 @@ export function Rates({ inputs, ...view }: View & { readonly inputs: Inputs }) {
             <h2>Failure rates and repair times</h2>
             <p class="explained">
                 Grey figures are assumed averages; those that matter most come first. Yours replace
-                them, and are saved with the design.
+                them. What you have observed, such as “2 in 30 years” of all such parts or “none in
+                12 years”, updates them.
             </p>
             <table>
                 <thead>
                     <tr>
-                        {['Failure', ...MEMBERS.map((time) => TIMES[time].heading)].map((text) => (
+                        {HEADINGS.map((text) => (
                             <th key={text} scope="col">
                                 {text}
                             </th>
@@ -124,6 +150,7 @@ export function Rates({ inputs, ...view }: View & { readonly inputs: Inputs }) {
                             {MEMBERS.map((time) => (
                                 <Cell key={time} {...view} kind={kind} time={time} />
                             ))}
+                            <Observed {...view} kind={kind} />
                         </tr>
                     ))}
                 </tbody>

@@ -43,6 +43,21 @@ export interface Cause {
     readonly part: number;
 }
 
+/** The places on a bar are shares of its scale, from 0 to 1. */
+export interface Ranges {
+    readonly legend: string;
+    readonly rows: readonly {
+        readonly title: string;
+        readonly downtime: string;
+        readonly range: string | null;
+        readonly met: string | null;
+        readonly at: number;
+        readonly low: number;
+        readonly high: number;
+        readonly target: number | null;
+    }[];
+}
+
 /** Beside `screen`: each random failure, and the assumed values, the most uncertain first. */
 export interface Inputs {
     readonly failures: readonly {
@@ -104,6 +119,7 @@ export interface ComparisonScreen extends Screen {
     readonly subjects?: readonly PairRow[];
     readonly notCompared?: string | null;
     readonly targets?: Limits;
+    readonly ranges?: Ranges;
     readonly causes?: readonly PairCause[];
     readonly recommendations?: readonly {
         readonly title: string;
@@ -119,7 +135,8 @@ export interface ArchitecturesResult {
     readonly choice: string;
     readonly headline: string;
     readonly sentence: string;
-    readonly closeCalls: readonly { readonly sentence: string }[];
+    readonly certainty: string | null;
+    readonly ranges: Ranges;
     readonly notes: readonly string[];
     /** Its columns are the `ways`. */
     readonly table: {

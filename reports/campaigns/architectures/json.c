@@ -65,6 +65,7 @@ void cs_way_json(struct cs_text *out, const struct cs_way *way, const struct cs_
         cs_json_text(out, "result", cs_target_words[it->result]);
         put_time(out, "value_us", it->value.value, !it->all.lasts);
         cs_json_flag(out, "lasts", it->all.lasts);
+        cs_json_chance(out, "chance", way->chances.each[g]);
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");
@@ -98,6 +99,11 @@ static void put_way(struct cs_text *out, struct cs_arena *arena,
     cs_json_flag(out, "overBudget", way->budget == CS_BUDGET_EXCEEDED);
     cs_json_text(out, "largestCause", way->causes.count == 0 ? NULL : way->causes.kinds[0].title);
     put_time(out, "downtimeYear_us", way->service->downtime_us.value, way->service->seen > 0);
+    const struct cs_sizing_sensitivity *range = &way->service->sensitivity;
+    put_time(out, "doubtLowYear_us", range->doubt_low_us, range->doubt_high_us > 0);
+    put_time(out, "doubtHighYear_us", range->doubt_high_us, range->doubt_high_us > 0);
+    put_time(out, "patchingYear_us", way->patching_us, true);
+    cs_json_chance(out, "chance", way == all->as_designed ? -1 : way->chance);
     cs_json_text(out, "campaign", cs_way_campaign(arena, comparison, way));
     put_outage(out, "serverFailure", &way->server_failure,
                cs_way_run(arena, comparison, way, &way->server_failure));
@@ -187,14 +193,21 @@ void cs_ways_json(struct cs_text *out, const struct cs_sizing_comparison *compar
     put_verdict(out, &words, all);
     cs_json_text(out, "certainty", cs_say_way_certainty(&words, all));
     cs_json_begin(out, "closeCalls", "[");
-    for (size_t i = 0; i < all->n_close_calls; i++) {
-        cs_json_begin(out, NULL, "{");
-        cs_json_text(out, "id", all->close_calls[i].rival->type->id);
-        cs_json_text(out, "measure", all->close_calls[i].measure);
-        cs_json_text(out, "sentence", cs_say_way_rival(&words, &all->close_calls[i]));
-        cs_text_puts(out, "}");
+    const char *measure = all->measure == NULL ? NULL : cs_say_guess(&words, all->measure);
+    for (const struct cs_way *way = all->ways; way < all->ways + all->n_ways; way++) {
+        if (cs_is_way_rival(all, way)) {
+            cs_json_begin(out, NULL, "{");
+            cs_json_text(out, "id", way->type->id);
+            cs_json_text(out, "measure", measure);
+            cs_json_text(out, "sentence", cs_say_way_rival(&words, way));
+            cs_text_puts(out, "}");
+        }
     }
     cs_text_puts(out, "]");
+    cs_json_chance(out, "chance", all->choice->chance);
+    cs_json_text(out, "measure", measure);
+    struct cs_range_row rows[CS_WAYS + 1];
+    cs_ranges_json(out, &words, rows, cs_way_range_rows(&words, all, rows));
     put_texts(out, "notes", notes, CS_WAY_NOTES);
     put_table(out, &words, all);
     if (all->as_designed == NULL) {

@@ -33,7 +33,8 @@ static void tell_table(struct cs_document *document, const struct cs_architectur
 static void tell_tables(struct cs_document *document, const struct cs_architectures *all)
 {
     static const enum cs_way_aspect outages[] = {CS_ASPECT_TARGETS, CS_ASPECT_DOWNTIME,
-                                                 CS_ASPECT_CAUSE, CS_ASPECT_SERVER, CS_ASPECT_DATA};
+                                                 CS_ASPECT_RANGE, CS_ASPECT_PATCHING,
+                                                 CS_ASPECT_CAUSE};
     static const enum cs_way_aspect costs[] = {CS_ASPECT_PRICE, CS_ASPECT_EDITION,
                                                CS_ASPECT_PURCHASES, CS_ASPECT_CHANGES};
     tell_table(document, all, outages, CS_LEN(outages));
@@ -180,13 +181,17 @@ void cs_tell_ways(struct cs_document *document, const struct cs_sizing_compariso
                   bool is_terminal)
 {
     const struct cs_architectures *all = comparison->architectures;
-    static const enum cs_way_aspect rest[] = {CS_ASPECT_PATCHING, CS_ASPECT_POINTS,
+    static const enum cs_way_aspect rest[] = {CS_ASPECT_SERVER, CS_ASPECT_DATA, CS_ASPECT_POINTS,
                                               CS_ASPECT_VENDOR};
     const char *certainty = cs_say_way_certainty(document, all);
     cs_doc_headline(document, CS_INK_BOLD, cs_say_way_headline(document, all),
                     cs_join(document, cs_say_way_reason(document, all), " ", certainty));
     cs_doc_conclusion(document);
     cs_doc_section(document, "architectures", CS_T_WAYS_TABLE);
+    if (!is_terminal) {
+        struct cs_range_row rows[CS_WAYS + 1];
+        cs_tell_ranges(document, rows, cs_way_range_rows(document, all, rows));
+    }
     tell_tables(document, all);
     tell_notes(document, comparison);
     cs_doc_gap(document);

@@ -97,6 +97,12 @@ static const char *downtime(struct cell it)
     return cs_service_downtime(it.words, it.way->service);
 }
 
+static const char *range(struct cell it)
+{
+    const char *text = cs_say_plausible(it.words, it.way->service);
+    return text != NULL ? text : "";
+}
+
 static const char *server_failure(struct cell it)
 {
     return say_outage(it.words, &it.way->server_failure);
@@ -104,7 +110,7 @@ static const char *server_failure(struct cell it)
 
 static const char *patching(struct cell it)
 {
-    return say_outage(it.words, &it.way->patching);
+    return say_time(it.words, it.way->patching_us);
 }
 
 static const char *data_at_risk(struct cell it)
@@ -211,6 +217,7 @@ struct cs_way_cell cs_way_cell(const struct cs_document *words, const struct cs_
     } aspects[CS_WAY_ASPECTS] = {
         [CS_ASPECT_TARGETS] = {"targets", CS_T_WAYS_ROW_TARGETS, targets},
         [CS_ASPECT_DOWNTIME] = {"downtime", CS_T_WAYS_ROW_DOWNTIME, downtime},
+        [CS_ASPECT_RANGE] = {"range", CS_T_FRONT_90, range},
         [CS_ASPECT_SERVER] = {"serverFailure", CS_T_WAYS_ROW_SERVER, server_failure},
         [CS_ASPECT_PATCHING] = {"patching", CS_T_WAYS_ROW_PATCHING, patching},
         [CS_ASPECT_DATA] = {"dataAtRisk", CS_T_WAYS_ROW_DATA, data_at_risk},
@@ -221,8 +228,11 @@ struct cs_way_cell cs_way_cell(const struct cs_document *words, const struct cs_
         [CS_ASPECT_PURCHASES] = {"purchases", CS_T_WAYS_ROW_BUY, purchases},
         [CS_ASPECT_CHANGES] = {"changes", CS_T_WAYS_IMPROVEMENTS, changes},
         [CS_ASPECT_VENDOR] = {"documented", CS_T_WAYS_ROW_VENDOR, vendor}};
-    return (struct cs_way_cell){aspects[aspect].id, cs_doc_fixed(words, aspects[aspect].title),
-                                aspects[aspect].say((struct cell){words, all, way})};
+    const bool is_included = aspect == CS_ASPECT_PATCHING && way->service->planned_outages > 0;
+    return (struct cs_way_cell){
+        aspects[aspect].id,
+        cs_doc_fixed(words, is_included ? CS_T_WAYS_INCLUDED : aspects[aspect].title),
+        aspects[aspect].say((struct cell){words, all, way})};
 }
 
 const char *cs_say_way_title(const struct cs_document *words, const struct cs_architectures *all,

@@ -37,7 +37,7 @@ const char *cs_say_way_headline(const struct cs_document *words, const struct cs
 {
     const char *text = CS_SAID(words, all->choice->is_present ? CS_T_WAYS_KEEP : CS_T_WAYS_CHOOSE,
                                {"name", cs_say_way(words, all->choice)});
-    return all->n_close_calls == 0
+    return all->choice->chance >= CS_CLEAR_CHOICE
                ? text
                : cs_join(words, text, " ", cs_doc_fixed(words, CS_T_WAYS_IS_CLOSE));
 }
@@ -152,42 +152,54 @@ const char *cs_say_way_reason(const struct cs_document *words, const struct cs_a
                : cs_join(words, text, " ", cs_doc_fixed(words, choice->type->source));
 }
 
-static const char *say_close(const struct cs_document *words, const char *names, const char *what)
+bool cs_is_way_rival(const struct cs_architectures *all, const struct cs_way *way)
 {
-    return what == NULL ? CS_SAID(words, CS_T_WAYS_CLOSE_CHANCE, {"name", names})
-                        : CS_SAID(words, CS_T_WAYS_CLOSE, {"name", names}, {"what", what});
+    const double least = 0.15;
+    return way != all->choice && way->chance >= least;
 }
 
-const char *cs_say_way_rival(const struct cs_document *words, const struct cs_way_rival *call)
+const char *cs_say_way_rival(const struct cs_document *words, const struct cs_way *way)
 {
-    return say_close(words, cs_doc_fixed(words, call->rival->type->name), call->measure);
+    return CS_SAID(words, CS_T_WAYS_RIVAL, {"name", cs_doc_fixed(words, way->type->name)},
+                   {"cases", cs_say_cases(words, way->chance)});
 }
 
-static bool is_same_measure(const struct cs_way_rival *one, const struct cs_way_rival *other)
+const char *cs_say_way_chances(const struct cs_document *words, const struct cs_way *way,
+                               size_t n_goals)
 {
-    return one->measure == other->measure || cs_same_text(one->measure, other->measure);
+    return cs_count_standings(way->standings, n_goals, CS_TARGET_MISSED) > 0 || n_goals == 0 ||
+                   way->chances.all >= CS_NEARLY_ALL
+               ? NULL
+               : CS_SAID(words, CS_T_WAYS_MEETS_IN, {"count", cs_doc_number(words, n_goals)},
+                         {"cases", cs_say_cases(words, way->chances.all)});
 }
 
 const char *cs_say_way_certainty(const struct cs_document *words,
                                  const struct cs_architectures *all)
 {
-    const char *text = NULL;
-    bool is_told[CS_WAYS] = {false};
-    for (size_t i = 0; i < all->n_close_calls; i++) {
-        const char *list = NULL, *last = NULL;
-        for (size_t k = i; k < all->n_close_calls; k++) {
-            if (!is_told[k] && is_same_measure(&all->close_calls[i], &all->close_calls[k])) {
-                is_told[k] = true;
-                list = cs_join(words, list, ", ", last);
-                last = cs_doc_fixed(words, all->close_calls[k].rival->type->name);
-            }
-        }
-        last = list == NULL ? last : CS_SAID(words, CS_T_WAYS_AND, {"list", list}, {"last", last});
-        if (last != NULL) {
-            text = cs_join(words, text, " ", say_close(words, last, all->close_calls[i].measure));
-        }
+    const char *text = all->n_ways == 1
+                           ? NULL
+                           : CS_SAID(words, CS_T_WAYS_CHANCE,
+                                     {"cases", cs_say_cases(words, all->choice->chance)});
+    for (const struct cs_way *way = all->ways; way < all->ways + all->n_ways; way++) {
+        text = cs_join(words, text, " ",
+                       cs_is_way_rival(all, way) ? cs_say_way_rival(words, way) : NULL);
     }
-    return text != NULL || all->n_ways == 1 ? text : cs_doc_fixed(words, CS_T_WAYS_ROBUST);
+    text = cs_join(words, text, " ", cs_say_way_chances(words, all->choice, all->n_goals));
+    return cs_join(
+        words, text, " ",
+        cs_say_measure(words, all->measure != NULL ? all->measure : all->choice->chances.measure));
+}
+
+size_t cs_way_range_rows(const struct cs_document *words, const struct cs_architectures *all,
+                         struct cs_range_row rows[CS_WAYS + 1])
+{
+    size_t count = 0;
+    for (const struct cs_way *way; (way = cs_way_shown(all, count)) != NULL; count++) {
+        rows[count] = (struct cs_range_row){cs_say_way_title(words, all, way), way->service,
+                                            way == all->choice};
+    }
+    return count;
 }
 
 /* ---- Notes ---- */

@@ -5,6 +5,7 @@
 #define CS_REPORTS_ARCHITECTURES_WORDS_H
 
 #include "reports/campaigns/summary/page.h"
+#include "reports/campaigns/summary/ranges.h"
 #include "study/architectures/result.h"
 
 /* ---- table.c ---- */
@@ -12,6 +13,7 @@
 enum cs_way_aspect {
     CS_ASPECT_TARGETS,
     CS_ASPECT_DOWNTIME,
+    CS_ASPECT_RANGE,
     CS_ASPECT_SERVER,
     CS_ASPECT_PATCHING,
     CS_ASPECT_DATA,
@@ -78,11 +80,22 @@ const char *cs_say_way_reason(const struct cs_document *words, const struct cs_a
 const char *cs_say_way_risks(const struct cs_document *words, const struct cs_way *way,
                              const struct cs_subject *subjects, const struct cs_goal *goals,
                              size_t n_goals);
-const char *cs_say_way_rival(const struct cs_document *words, const struct cs_way_rival *call);
 
-/* The close calls, or that there is none; NULL if only one way was compared. */
+/* Whether another way is the choice in enough cases to be named, and the sentence that does. */
+bool cs_is_way_rival(const struct cs_architectures *all, const struct cs_way *way);
+const char *cs_say_way_rival(const struct cs_document *words, const struct cs_way *way);
+
+/* In how many cases a way that misses no target meets them; NULL if in nearly all. */
+const char *cs_say_way_chances(const struct cs_document *words, const struct cs_way *way,
+                               size_t n_goals);
+
+/* How sure the choice is, and what to find out; NULL: there is nothing to say. */
 const char *cs_say_way_certainty(const struct cs_document *words,
                                  const struct cs_architectures *all);
+
+/* The ways that are shown, for the picture. Returns their number. */
+size_t cs_way_range_rows(const struct cs_document *words, const struct cs_architectures *all,
+                         struct cs_range_row rows[CS_WAYS + 1]);
 
 /* The paragraphs below the table; those that don't apply are NULL. */
 enum { CS_WAY_NOTES = 5 };

@@ -36,8 +36,12 @@ static const char *say_maintenance(const struct cs_document *words, const struct
         return CS_SAID(words, CS_T_SIZE_FIRST_PLANNED,
                        {"span", cs_say_roughly(words->arena, (double)service->planned_us)});
     }
-    return cs_doc_fixed(words, cs_has_planned(&sizing, 1) ? CS_T_SIZE_FIRST_PLANNED_NONE
-                                                          : CS_T_SIZE_FIRST_UNPLANNED);
+    bool is_updated = cs_has_planned(&sizing, 1);
+    if (is_updated && cs_sizing_importance_of(service) == CS_SERVICE_RECORDING) {
+        return cs_doc_fixed(words, CS_T_SIZE_FIRST_UNPATCHED); /* each restart would show */
+    }
+    return cs_doc_fixed(words,
+                        is_updated ? CS_T_SIZE_FIRST_PLANNED_NONE : CS_T_SIZE_FIRST_UNPLANNED);
 }
 
 static const char *say_statistics(const struct cs_document *words,
@@ -50,9 +54,14 @@ static const char *say_statistics(const struct cs_document *words,
         const struct cs_said span = cs_say_spans(words->arena, &service->downtime_us);
         /* without targets, the verdict has the range */
         bool has_range = summary->n_targets > 0 && service == cs_sizing_headline(sizing);
-        text = CS_SAID(words, CS_T_SIZE_FIRST_INTERVAL, {"level", cs_say_level(words, sizing)},
-                       {"low", span.low}, {"high", span.high});
-        text = cs_join(words, text, " ", has_range ? cs_say_doubt_range(words, sizing) : NULL);
+        const struct cs_sizing_sensitivity *range = &service->sensitivity;
+        /* Beside a range ten times as wide, the interval would only feign precision. */
+        if (10 * (service->downtime_us.high - service->downtime_us.low) >
+            range->doubt_high_us - range->doubt_low_us) {
+            text = CS_SAID(words, CS_T_SIZE_FIRST_INTERVAL, {"level", cs_say_level(words, sizing)},
+                           {"low", span.low}, {"high", span.high});
+        }
+        text = cs_join(words, has_range ? cs_say_doubt_range(words, sizing) : NULL, " ", text);
         text = cs_join(words, text, " ", say_lengths(words, service));
     }
     if (sizing->n_unrated > 0 && service->planned_outages == 0 && !cs_has_planned(&sizing, 1)) {

@@ -2,7 +2,7 @@
 #include <math.h>
 
 #include "reports/campaigns/subjects.h"
-#include "reports/campaigns/summary/parts.h"
+#include "reports/campaigns/summary/ranges.h"
 
 struct target {
     const struct cs_sizing_service *service;
@@ -244,8 +244,7 @@ static const char *say_others(const struct cs_document *words, const struct cs_s
 }
 
 /* That other failure rates would give other verdicts. */
-static const char *say_condition(const struct cs_document *words, const struct cs_sizing *sizing,
-                                 const struct score *score)
+static const char *say_condition(const struct cs_document *words, const struct score *score)
 {
     const struct cs_sizing_service *service = score->first.service;
     if (cs_result_of_target(service, score->first.kind) != CS_TARGET_UNCERTAIN) {
@@ -253,17 +252,8 @@ static const char *say_condition(const struct cs_document *words, const struct c
                    ? cs_doc_fixed(words, CS_T_FRONT_OTHERS_IF_RATES)
                    : NULL;
     }
-    const struct cs_sizing_guess *guess = service == cs_sizing_headline(sizing)
-                                              ? cs_sizing_decisive(sizing)
-                                              : NULL;
-    if (guess == NULL) {
-        return cs_doc_fixed(words, CS_T_FRONT_IF_RATES);
-    }
-    return CS_SAID(words,
-                   cs_sizing_is_assumed(guess->provenance) ? CS_T_FRONT_IF_VALUE
-                                                           : CS_T_FRONT_IF_VALUE_UNCERTAIN,
-                   {"number", cs_say_guess(words, guess)},
-                   {"value", cs_say_parameter(words, guess->value)});
+    return CS_SAID(words, CS_T_FRONT_MET_IN,
+                   {"cases", cs_say_cases(words, service->target.chance)});
 }
 
 /* Without targets: how sure the downtime is. */
@@ -279,9 +269,9 @@ const char *cs_say_doubt_range(const struct cs_document *words, const struct cs_
 {
     return !(sizing->doubt_high_us > 0)
                ? NULL
-               : CS_SAID(words, sizing->doubt_given ? CS_T_FRONT_RANGE_GIVEN : CS_T_FRONT_RANGE,
-                         {"low", cs_say_roughly(words->arena, sizing->doubt_low_us)},
-                         {"high", cs_say_roughly(words->arena, sizing->doubt_high_us)});
+               : CS_SAID(
+                     words, CS_T_FRONT_RANGE,
+                     {"range", cs_say_range(words, sizing->doubt_low_us, sizing->doubt_high_us)});
 }
 
 static const char *say_sentences(const struct cs_document *words, const struct cs_sizing *sizing,
@@ -295,7 +285,7 @@ static const char *say_sentences(const struct cs_document *words, const struct c
         score->total == 0 && service->seen > 0 ? say_range(words, sizing, service) : NULL,
         say_more_years(words, &score->first),
         say_others(words, sizing, score),
-        say_condition(words, sizing, score),
+        say_condition(words, score),
         service->seen > 0 && !service->downtime_us.known ? cs_doc_fixed(words, CS_T_SIZE_ONE)
                                                          : NULL};
     const char *text = NULL;

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "reports/campaigns/summary/parts.h"
+#include "reports/campaigns/summary/ranges.h"
 
 enum {
     MOST_CAUSES = 5,  /* with a row of their own */
@@ -227,31 +227,23 @@ struct cs_campaign_doubt cs_campaign_doubt_of(const struct cs_document *words,
 {
     struct cs_arena *arena = words->arena;
     const struct cs_sizing_service *service = cs_sizing_headline(sizing);
-    const struct cs_sizing_guess *decisive = cs_sizing_decisive(sizing);
-    const struct cs_sizing_guess *guess = decisive != NULL ? decisive : sizing->guesses;
-    if (service == NULL || sizing->n_guesses == 0 || !(guess->high_us > guess->low_us)) {
+    const struct cs_sizing_guess *guess = service == NULL ? NULL : service->sensitivity.measure;
+    if (guess == NULL || !(guess->high_us > guess->low_us)) {
         return (struct cs_campaign_doubt){0};
     }
-    const struct cs_sizing_guess moved = cs_guess_as_simulated(service, guess);
-    guess = CS_COPY_ARRAY(arena, &moved, 1);
     bool assumed = cs_sizing_is_assumed(guess->provenance);
     const struct cs_hole holes[] = {
         {"number", cs_say_guess(words, guess)},
         {"why", cs_doc_fixed(words, assumed ? CS_T_SIZE_WHY_ASSUMED : CS_T_SIZE_WHY_DOUBT)},
         {"value", cs_say_parameter(words, guess->value)},
         {"name", cs_service_label(words, service->subject)},
-        {"low", cs_say_roughly(arena, guess->low_us)},
-        {"high", cs_say_roughly(arena, guess->high_us)},
-        {"limit", cs_say_roughly(arena, cs_allowed_downtime(service))}};
+        {"range", cs_say_range(words, guess->low_us, guess->high_us)}};
     const struct cs_language *language = words->cover->language;
     return (struct cs_campaign_doubt){
         .guess = guess,
         .number = holes[0].text,
         .text = cs_doc_sentence(words,
                                 cs_filled(arena, language, CS_T_FRONT_MOVES, holes, CS_LEN(holes))),
-        .remedy = cs_doc_fixed(words, guess->lasts ? CS_T_FRONT_ASK_LONG : CS_T_FRONT_ASK_OFTEN),
-        .paragraph = cs_filled(arena, language,
-                               decisive != NULL ? CS_T_SIZE_TARGET_DECIDES
-                                                : CS_T_SIZE_FIRST_UNCERTAIN,
-                               holes, CS_LEN(holes))};
+        .remedy = cs_doc_fixed(words, cs_way_to_measure(guess)),
+        .paragraph = cs_filled(arena, language, CS_T_SIZE_FIRST_UNCERTAIN, holes, CS_LEN(holes))};
 }

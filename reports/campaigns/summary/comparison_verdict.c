@@ -2,7 +2,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "reports/campaigns/summary/parts.h"
+#include "reports/campaigns/summary/ranges.h"
 #include "reports/campaigns/verdicts.h"
 
 enum { TITLE = 40 }; /* columns of a design's title in a headline */
@@ -74,27 +74,18 @@ static const char *say_dependencies(const struct cs_document *words,
     if (close->lower != NULL) {
         return CS_SAID(words, CS_T_SIZE_TOO_CLOSE_LOWER, {"letter", close->lower});
     }
-    if (close->is_close) {
-        return CS_SAID(words,
-                       close->has_third ? CS_T_SIZE_TOO_CLOSE_REVERSED : CS_T_SIZE_TOO_CLOSE_WHY,
-                       {"one", close->letters[0]}, {"other", close->letters[1]},
-                       {"number", close->dependency.number});
+    const struct cs_sizing_service *own = summary->pair.services[summary->best != 0];
+    if (!cs_is_significant(summary->pair.means) || own->sensitivity.cases == NULL) {
+        return NULL;
     }
-    const char *numbers[CS_MOST_DEPENDENCIES] = {"", ""};
-    size_t count = 0;
-    bool assumed = true;
-    for (size_t i = 0; i < summary->n_dependencies; i++) {
-        const struct cs_dependency *dependency = &summary->dependencies[i];
-        if (dependency->matters) {
-            numbers[count++] = dependency->number;
-            assumed = assumed && cs_sizing_is_assumed(dependency->guess->provenance);
-        }
-    }
-    enum cs_fixed_text text = count == 1
-                                  ? (assumed ? CS_T_FRONT_DEPENDS : CS_T_FRONT_DEPENDS_UNCERTAIN)
-                              : assumed ? CS_T_FRONT_DEPENDS_TWO
-                                        : CS_T_FRONT_DEPENDS_TWO_UNCERTAIN;
-    return count == 0 ? NULL : CS_SAID(words, text, {"number", numbers[0]}, {"second", numbers[1]});
+    return cs_join(words,
+                   CS_SAID(words, CS_T_FRONT_LEAST_IN,
+                           {"letter", cs_design_letter(words->arena, summary->best)},
+                           {"cases", cs_say_cases(words, summary->chances[summary->best])}),
+                   " ",
+                   close->is_close
+                       ? CS_SAID(words, CS_T_FRONT_MEASURE, {"number", close->dependency.number})
+                       : NULL);
 }
 
 static bool is_uncertain(const struct cs_sizing *design, const char *subject)
@@ -293,8 +284,7 @@ static void recommend(const struct cs_document *words, struct cs_comparison_summ
                     {"best", dependency->cases[0].value}, {"low", dependency->cases[0].difference},
                     {"worst", dependency->cases[2].value},
                     {"high", dependency->cases[2].difference}),
-            cs_doc_fixed(words,
-                         dependency->guess->lasts ? CS_T_FRONT_ASK_LONG : CS_T_FRONT_ASK_OFTEN)};
+            cs_doc_fixed(words, cs_way_to_measure(dependency->guess))};
     }
     size_t design = summary->choice == SIZE_MAX ? pair->rival : summary->choice;
     const struct cs_sizing *sizing = pair->comparison->designs[design];
@@ -321,9 +311,7 @@ void cs_judge_comparison(const struct cs_document *words, struct cs_comparison_s
                        (only == best &&
                         cs_target_standing(pair->services[best != 0], CS_SIZING_AVAILABILITY) ==
                             CS_STANDING_MET_UNCERTAIN);
-    if (by_downtime && cs_is_significant(pair->means)) {
-        summary->close = cs_find_close_call(words, pair, best);
-    }
+    cs_find_chances(words, summary, best, by_downtime && cs_is_significant(pair->means));
     if (!summary->close.is_close && pair->means != CS_MEANS_UNKNOWN) {
         summary->choice = only == SIZE_MAX && cs_is_significant(pair->means) ? best : only;
     }

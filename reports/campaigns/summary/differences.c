@@ -5,7 +5,7 @@
 
 #include "reports/campaigns/shared_values.h"
 #include "reports/campaigns/subjects.h"
-#include "reports/campaigns/summary/parts.h"
+#include "reports/campaigns/summary/ranges.h"
 
 enum { MOST_FACTS = 4, NAMED_NODES = 4 };
 
@@ -188,121 +188,76 @@ void cs_find_facts(const struct cs_document *words, struct cs_comparison_summary
 
 /* ---- What it depends on ---- */
 
-/* An uncertain value, with the other design's downtime less that of A at both of its ends. */
-struct hinge {
-    const struct cs_sizing_guess *guess;
-    int side; /* whose value it is; BOTH: the same in both */
-    double best_us, worst_us;
-};
-
-enum { BOTH = 2 };
-
-/* Whether one name is that of a kind, "BadUpdate", and the other that of a failure of it. */
-static bool overlaps(const char *name, const char *other)
+static const struct cs_sizing_guess *guess_with(const struct cs_sizing_service *service,
+                                                const char *key)
 {
-    size_t length = strlen(name) < strlen(other) ? strlen(name) : strlen(other);
-    const char *longer = name[length] == '\0' ? other : name;
-    return strncmp(name, other, length) == 0 && strncmp(longer + length, " of ", 4) == 0;
-}
-
-/* Adds by how much a guess changes the downtime at each of its ends. */
-static void add_ends(const struct cs_sizing_service *service, const struct cs_sizing_guess *guess,
-                     double *low, double *high)
-{
-    const struct cs_sizing_guess ends = cs_guess_as_simulated(service, guess);
-    *low = fmax(0, *low - service->downtime_us.value + ends.low_us);
-    *high = *high - service->downtime_us.value + ends.high_us;
-}
-
-/* No guess if the designs share the value only in part: its effect on the difference is unknown.
- * Nor if it follows from a value of the other design, with which it is weighed. */
-static struct hinge weigh(const struct cs_pair *pair, int side, const struct cs_sizing_guess *guess)
-{
-    double low[2], high[2];
-    struct hinge hinge = {.guess = guess, .side = side};
-    const struct cs_sizing_guess ends = cs_guess_as_simulated(pair->services[side], guess);
-    low[side] = ends.low_us;
-    high[side] = ends.high_us;
-    low[!side] = high[!side] = pair->services[!side]->downtime_us.value;
-    for (size_t i = 0; i < pair->designs[!side]->n_guesses; i++) {
-        const struct cs_sizing_guess *other = &pair->designs[!side]->guesses[i];
-        if (cs_guess_moves(pair->designs[side], guess, pair->designs[!side], other)) {
-            add_ends(pair->services[!side], other, &low[!side], &high[!side]);
-            hinge.side = side == 0 ? BOTH : hinge.side; /* else the first has no such value */
-            continue;
-        }
-        if (cs_guess_moves(pair->designs[!side], other, pair->designs[side], guess)) {
-            return (struct hinge){0};
-        }
-        if (other->lasts != guess->lasts || !cs_same_text(other->value, guess->value)) {
-            continue;
-        }
-        if (overlaps(guess->name, other->name)) {
-            return (struct hinge){0};
-        }
-        if (cs_is_same_failure(guess->name, other->name)) {
-            add_ends(pair->services[!side], other, &low[!side], &high[!side]);
-            hinge.side = BOTH;
+    for (size_t i = 0; i < service->sensitivity.n_guesses; i++) {
+        if (strcmp(service->sensitivity.guesses[i].key, key) == 0) {
+            return &service->sensitivity.guesses[i];
         }
     }
-    hinge.best_us = low[1] - low[0];
-    hinge.worst_us = high[1] - high[0];
-    return hinge;
+    return NULL;
 }
 
-static double width_of(const struct hinge *hinge)
+/* The other design's downtime less that of A, with the input at an end of its range. */
+static double difference_at(const struct cs_pair *pair, const char *key, bool is_worst)
 {
-    return hinge->guess == NULL ? 0 : fabs(hinge->best_us - hinge->worst_us);
-}
-
-/* The value that moves the difference most; none of the failure `but` (NULL: any). */
-static struct hinge find_hinge(const struct cs_pair *pair, const struct cs_sizing_guess *but)
-{
-    struct hinge widest = {0};
+    double us[2];
     for (int side = 0; side < 2; side++) {
-        for (size_t i = 0; i < pair->designs[side]->n_guesses; i++) {
-            const struct cs_sizing_guess *guess = &pair->designs[side]->guesses[i];
-            const struct hinge hinge = weigh(pair, side, guess);
-            bool is_new = but == NULL || !cs_is_same_failure(but->name, guess->name);
-            widest = is_new && width_of(&hinge) > width_of(&widest) ? hinge : widest;
+        const struct cs_sizing_guess *guess = guess_with(pair->services[side], key);
+        us[side] = guess == NULL ? pair->services[side]->downtime_us.value
+                   : is_worst    ? guess->high_us
+                                 : guess->low_us;
+    }
+    return us[1] - us[0];
+}
+
+/* The input that moves the difference by most, and by more than `*least`; NULL. Sets `*least` to
+ * that. `but` may be NULL. */
+static const struct cs_sizing_guess *find_widest(const struct cs_pair *pair,
+                                                 const struct cs_sizing_guess *but, double *least)
+{
+    const struct cs_sizing_guess *widest = NULL;
+    for (int side = 0; side < 2; side++) {
+        const struct cs_sizing_sensitivity *own = &pair->services[side]->sensitivity;
+        for (const struct cs_sizing_guess *it = own->guesses; it < own->guesses + own->n_guesses;
+             it++) {
+            const double width = fabs(difference_at(pair, it->key, true) -
+                                      difference_at(pair, it->key, false));
+            if (width > *least && (but == NULL || (strcmp(but->key, it->key) != 0 &&
+                                                   !cs_is_same_failure(but->name, it->name)))) {
+                widest = it;
+                *least = width;
+            }
         }
     }
     return widest;
 }
 
-/* The end of what the value may be: "15 years", "3 times longer" or "at its worst". */
-static const char *say_end(const struct cs_document *words, const struct cs_pair *pair,
-                           const struct hinge *hinge, bool worst)
+static const char *say_end(const struct cs_document *words, double us)
 {
-    const double factor = 3; /* by which an assumed value may be wrong */
-    cs_time mean = 0;
-    bool longer = hinge->guess->lasts == worst; /* time between failures, or to repair */
-    if (!cs_sizing_is_assumed(hinge->guess->provenance) ||
-        pair->designs[hinge->side == 1]->doubt_given) {
-        return cs_doc_fixed(words, worst ? CS_T_FRONT_WORST_CASE : CS_T_FRONT_BEST_CASE);
-    }
-    if (!cs_duration_read(cs_mean_text(words->arena, hinge->guess->value), &mean)) {
-        return cs_doc_fixed(words, longer ? CS_T_FRONT_TIMES_LONGER : CS_T_FRONT_TIMES_SHORTER);
-    }
-    return cs_say_length(words->arena, words->cover->language,
-                         longer ? (double)mean * factor : (double)mean / factor);
+    const double two_years = 2.0 * (double)CS_YEAR;
+    return us < two_years ? cs_say_roughly(words->arena, us)
+                          : cs_say_length(words->arena, words->cover->language,
+                                          round(us / (double)CS_YEAR) * (double)CS_YEAR);
 }
 
 static struct cs_dependency describe(const struct cs_document *words, const struct cs_pair *pair,
-                                     const struct hinge *hinge)
+                                     const struct cs_sizing_guess *guess)
 {
-    const struct cs_sizing_guess *guess = hinge->guess;
     const char *number = cs_say_guess(words, guess);
+    const bool is_in[2] = {guess_with(pair->services[0], guess->key) != NULL,
+                           guess_with(pair->services[1], guess->key) != NULL};
     double now = pair->services[1]->downtime_us.value - pair->services[0]->downtime_us.value;
     struct cs_dependency dependency = {
         .guess = guess,
-        .number = hinge->side == BOTH ? number
-                                      : CS_SAID(words, CS_T_FRONT_NUMBER_IN, {"number", number},
-                                                {"letter", pair->letters[hinge->side]}),
-        .cases = {{say_end(words, pair, hinge, false), NULL, hinge->best_us},
+        .number = is_in[0] == is_in[1] ? number
+                                       : CS_SAID(words, CS_T_FRONT_NUMBER_IN, {"number", number},
+                                                 {"letter", pair->letters[is_in[1]]}),
+        .cases = {{say_end(words, guess->best_us), NULL, difference_at(pair, guess->key, false)},
                   {say_value(words, guess->value, guess->provenance),
                    cs_service_difference(words, pair->services, pair->means), now},
-                  {say_end(words, pair, hinge, true), NULL, hinge->worst_us}}};
+                  {say_end(words, guess->worst_us), NULL, difference_at(pair, guess->key, true)}}};
     for (size_t i = 0; i < CS_LEN(dependency.cases); i += 2) {
         double us = dependency.cases[i].us;
         dependency.cases[i].difference = CS_SAID(words, us < 0 ? CS_T_FRONT_LESS : CS_T_FRONT_MORE,
@@ -344,39 +299,58 @@ static struct cs_close_call find_lower(const struct cs_document *words, const st
         .lower = lowest == best ? NULL : cs_design_letter(words->arena, lowest)};
 }
 
-struct cs_close_call cs_find_close_call(const struct cs_document *words, const struct cs_pair *pair,
-                                        size_t best)
+/* The design with the least downtime in a case: `best`, unless another one has notably less. */
+static size_t least_in(const struct cs_sizing_service *const *services, size_t count, size_t best,
+                       size_t i)
 {
-    struct cs_close_call found = find_lower(words, pair, best);
-    if (found.is_close) {
-        return found;
-    }
-    double most = pair->services[0]->downtime_us.value / CS_SIZING_HARDLY; /* less is no reversal */
-    for (size_t design = 0; design < pair->comparison->n_designs; design++) {
-        bool is_first = design < best;
-        const struct cs_pair two = pair_of(words->arena, pair, is_first ? design : best,
-                                           is_first ? best : design);
-        /* Nor is what the random variation of their difference explains. */
-        const struct cs_estimate *change = &pair->difference->less_us[design == 0 ? best : design];
-        const double chance = change->known ? (change->high - change->low) / 2 : 0;
-        for (int side = 0; design != best && side < 2; side++) {
-            for (size_t i = 0; i < two.designs[side]->n_guesses; i++) {
-                const struct hinge hinge = weigh(&two, side, &two.designs[side]->guesses[i]);
-                double loss = is_first ? fmax(hinge.best_us, hinge.worst_us)
-                                       : -fmin(hinge.best_us, hinge.worst_us);
-                if (hinge.guess != NULL && loss > fmax(most, chance) &&
-                    two.services[!is_first]->seen > 0) {
-                    found = (struct cs_close_call){.is_close = true,
-                                                   .has_third = design != 0 &&
-                                                                design != pair->rival,
-                                                   .letters = {two.letters[0], two.letters[1]},
-                                                   .dependency = describe(words, &two, &hinge)};
-                    most = loss;
-                }
-            }
+    size_t least = best;
+    double most = cs_downtime_in(services[best], i) * (1.0 - 1.0 / CS_SIZING_HARDLY);
+    for (size_t design = 0; design < count; design++) {
+        if (cs_downtime_in(services[design], i) < most) {
+            least = design;
+            most = cs_downtime_in(services[design], i);
         }
     }
-    return found;
+    return least;
+}
+
+void cs_find_chances(const struct cs_document *words, struct cs_comparison_summary *summary,
+                     size_t best, bool may_be_close)
+{
+    const struct cs_pair *pair = &summary->pair;
+    const size_t count = pair->comparison->n_designs;
+    const struct cs_sizing_service **services = CS_NEW_ARRAY(
+        words->arena, const struct cs_sizing_service *, count);
+    size_t *wins = CS_NEW_ARRAY(words->arena, size_t, count);
+    struct cs_open_question reversed = {0};
+    size_t rival = best == 0 ? pair->rival : 0;
+    for (size_t design = 0; design < count; design++) {
+        services[design] = cs_sizing_find(pair->comparison->designs[design],
+                                          pair->difference->subject);
+    }
+    for (size_t i = 0; i < CS_CASES; i++) {
+        const size_t least = least_in(services, count, best, i);
+        reversed.outcomes[i] = least != best;
+        wins[least]++;
+    }
+    summary->chances = CS_NEW_ARRAY(words->arena, double, count);
+    for (size_t design = 0; design < count; design++) {
+        summary->chances[design] = (double)wins[design] / CS_CASES;
+        rival = design != best && wins[design] > wins[rival] ? design : rival;
+        cs_weigh_inputs(&reversed, services[design]);
+    }
+    summary->best = best;
+    summary->close = may_be_close ? find_lower(words, pair, best) : summary->close;
+    if (may_be_close && !summary->close.is_close && reversed.measure != NULL &&
+        summary->chances[best] < CS_CLEAR_CHOICE) {
+        const struct cs_pair two = pair_of(words->arena, pair, rival < best ? rival : best,
+                                           rival < best ? best : rival);
+        summary->close = (struct cs_close_call){
+            .is_close = true,
+            .has_third = rival != 0 && rival != pair->rival,
+            .letters = {two.letters[0], two.letters[1]},
+            .dependency = describe(words, &two, reversed.measure)};
+    }
 }
 
 void cs_find_dependencies(const struct cs_document *words, struct cs_comparison_summary *summary)
@@ -392,12 +366,12 @@ void cs_find_dependencies(const struct cs_document *words, struct cs_comparison_
     }
     const struct cs_sizing_guess *before = NULL;
     while (summary->n_dependencies < CS_MOST_DEPENDENCIES) {
-        const struct hinge hinge = find_hinge(pair, before);
-        if (hinge.guess == NULL || !(width_of(&hinge) > least)) {
+        double width = least;
+        before = find_widest(pair, before, &width);
+        if (before == NULL) {
             return;
         }
-        summary->dependencies[summary->n_dependencies++] = describe(words, pair, &hinge);
-        before = hinge.guess;
-        least = fmax(least, width_of(&hinge) / 2);
+        summary->dependencies[summary->n_dependencies++] = describe(words, pair, before);
+        least = fmax(least, width / 2);
     }
 }

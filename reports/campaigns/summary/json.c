@@ -5,6 +5,7 @@
 #include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/layout.h"
 #include "reports/campaigns/summary/parts.h"
+#include "reports/campaigns/summary/ranges.h"
 #include "sim/base/json_writer.h"
 
 /* Texts as on a terminal: English. */
@@ -105,12 +106,10 @@ static void put_service(struct cs_text *out, const struct cs_document *words,
                         const struct cs_campaign_summary *summary)
 {
     struct cs_arena *arena = words->arena;
-    const struct cs_sizing *sizing = summary->sizing;
     const struct cs_sizing_service *service = summary->service;
     const double year = (double)CS_YEAR;
-    bool is_own = service == cs_sizing_headline(sizing);
-    double least = is_own ? sizing->doubt_low_us : service->target.doubt_low_us;
-    double most = is_own ? sizing->doubt_high_us : service->target.doubt_high_us;
+    double least = service->sensitivity.doubt_low_us;
+    double most = service->sensitivity.doubt_high_us;
     double value = service->seen > 0 ? service->availability.value : service->availability.low;
     double low = most > 0 ? fmin(value, 1 - most / year) : service->availability.low;
     double high = most > 0 ? fmax(value, 1 - least / year) : service->availability.high;
@@ -273,6 +272,14 @@ static void put_advice(struct cs_text *out, struct cs_arena *arena,
     put_text(out, "choice",
              summary->choice == SIZE_MAX ? NULL : cs_design_letter(arena, summary->choice));
     cs_json_flag(out, "tooClose", summary->close.is_close);
+    cs_json_begin(out, "chances", "[");
+    for (size_t i = 0; i < summary->comparison->n_designs; i++) {
+        cs_json_begin(out, NULL, "{");
+        put_text(out, "design", cs_design_letter(arena, i));
+        cs_json_chance(out, "chance", summary->chances[i]);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]");
     cs_json_begin(out, "recommendations", "[");
     for (size_t i = 0; i < summary->n_recommendations; i++) {
         cs_json_begin(out, NULL, "{");
@@ -299,6 +306,10 @@ void cs_comparison_screen_json(struct cs_text *out, const struct cs_sizing_compa
         put_pair(out, words, summary);
         put_targets(out, "targets", &summary->targets, 2);
         put_advice(out, words->arena, summary);
+        const struct cs_range_row *ranges = cs_comparison_ranges(words->arena, summary);
+        if (ranges != NULL) {
+            cs_ranges_json(out, words, ranges, summary->n_designs);
+        }
         put_notes(out, &summary->warnings, summary->basis);
     }
     cs_text_puts(out, "}");

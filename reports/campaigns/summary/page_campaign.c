@@ -1,7 +1,7 @@
 /* The first page of an availability report. */
 #include <math.h>
 
-#include "reports/campaigns/summary/page.h"
+#include "reports/campaigns/summary/ranges.h"
 #include "reports/document/advice.h"
 
 /* ---- The services ---- */
@@ -9,29 +9,6 @@
 static bool has_target(const struct cs_service_row *row)
 {
     return row->standing != CS_STANDING_NONE && !row->is_rest;
-}
-
-/* The range is empty where nobody knows one. */
-static void add_range_cell(struct cs_document *document, const struct cs_downtime_scale *scale,
-                           const struct cs_service_row *row)
-{
-    struct cs_arena *arena = document->arena;
-    const struct cs_sizing_service *service = row->services[0];
-    double value = service->downtime_us.value;
-    double low = service->target.doubt_low_us, high = service->target.doubt_high_us;
-    bool known = has_target(row) && high > 0;
-    const struct cs_gauge gauge = {
-        .kind = CS_GAUGE_RANGE,
-        .at = cs_downtime_place(scale, value),
-        .low = cs_downtime_place(scale, known ? fmin(low, value) : value),
-        .high = cs_downtime_place(scale, known ? fmax(high, value) : value),
-        .target = has_target(row) ? cs_downtime_place(scale, cs_allowed_downtime(service)) : -1,
-        .is_bad = has_target(row) && row->standing == CS_STANDING_MISSED};
-    cs_tell_cell(document,
-                 known ? CS_SAID(document, CS_T_SIZE_BETWEEN, {"low", cs_say_roughly(arena, low)},
-                                 {"high", cs_say_roughly(arena, high)})
-                       : "");
-    cs_doc_set_gauge(document, &gauge);
 }
 
 static void tell_against_targets(struct cs_document *document, const struct cs_service_rows *rows)
@@ -45,9 +22,9 @@ static void tell_against_targets(struct cs_document *document, const struct cs_s
     double most = 0;
     for (size_t i = 0; i < rows->count; i++) {
         const struct cs_sizing_service *service = rows->list[i].services[0];
-        most = fmax(most, service->downtime_us.value);
+        most = fmax(most, fmax(service->downtime_us.value, service->sensitivity.doubt_high_us));
         if (has_target(&rows->list[i])) {
-            most = fmax(most, fmax(service->target.doubt_high_us, cs_allowed_downtime(service)));
+            most = fmax(most, cs_allowed_downtime(service));
         }
     }
     const struct cs_downtime_scale scale = cs_downtime_scale_to(document->arena, most);
@@ -63,7 +40,11 @@ static void tell_against_targets(struct cs_document *document, const struct cs_s
                        : "",
                    ink, 0);
         cs_doc_add(document, row->downtimes[0], CS_INK_BOLD, 0);
-        add_range_cell(document, &scale, row);
+        const char *range = cs_say_plausible(document, row->services[0]);
+        struct cs_gauge gauge = cs_range_gauge(&scale, row->services[0]);
+        gauge.target = has_target(row) ? gauge.target : -1;
+        cs_tell_cell(document, range == NULL ? "" : range);
+        cs_doc_set_gauge(document, &gauge);
         cs_doc_add(document, row->result, cs_standing_ink(row->standing), 0);
     }
 }
@@ -98,9 +79,8 @@ static void tell_services(struct cs_document *document, const struct cs_campaign
                                               : cs_doc_fixed(document, CS_T_FRONT_SERVICES),
                        summary->unit);
     if (summary->has_availability_target) {
-        enum cs_fixed_text legend = !(sizing->doubt_high_us > 0) ? CS_T_FRONT_LEGEND
-                                    : sizing->doubt_given        ? CS_T_FRONT_RANGE_GIVEN_IS
-                                                                 : CS_T_FRONT_RANGE_IS;
+        enum cs_fixed_text legend = sizing->doubt_high_us > 0 ? CS_T_FRONT_RANGE_IS
+                                                              : CS_T_FRONT_LEGEND;
         tell_against_targets(document, &summary->services);
         cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, legend));
     } else {

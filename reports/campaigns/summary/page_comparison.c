@@ -1,7 +1,7 @@
 /* The first page of a comparison: which design is better, for which services, and why. */
 #include <math.h>
 
-#include "reports/campaigns/summary/page.h"
+#include "reports/campaigns/summary/ranges.h"
 
 static const char *say_design(const struct cs_document *document, const struct cs_pair *pair,
                               int side)
@@ -61,6 +61,16 @@ static void tell_designs(struct cs_document *document, const struct cs_compariso
         }
     }
     cs_tell_optional(document, CS_INK_FAINT, summary->designs_left_out);
+}
+
+static void tell_ranges(struct cs_document *document, const struct cs_comparison_summary *summary)
+{
+    const struct cs_range_row *rows = cs_comparison_ranges(document->arena, summary);
+    if (rows != NULL) {
+        cs_summary_section(document, "ranges", cs_doc_fixed(document, CS_T_ASSESS_DOUBTS),
+                           summary->name);
+        cs_tell_ranges(document, rows, summary->n_designs);
+    }
 }
 
 static void tell_services(struct cs_document *document, const struct cs_comparison_summary *summary)
@@ -179,6 +189,7 @@ void cs_comparison_on_page(struct cs_document *document,
     } else {
         tell_designs(document, summary);
     }
+    tell_ranges(document, summary);
     if (summary->targets.count > 0) {
         cs_doc_section(document, "targets", CS_T_TARGETS);
         cs_tell_target_rows(document, &summary->targets, summary->pair.letters);

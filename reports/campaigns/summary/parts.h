@@ -57,6 +57,10 @@ void cs_tell_warnings(struct cs_document *draft, const struct cs_sizing *const *
  */
 const char *cs_say_forced(const struct cs_document *words, const struct cs_sizing *sizing);
 
+/* Whether takeovers can fail ("TakeoverFailure"), as a sentence. */
+const char *cs_say_takeover_failure(const struct cs_document *words,
+                                    const struct cs_sizing *sizing);
+
 /* What the first design that doesn't place its operators assumes about them; else nothing. */
 void cs_tell_operators(struct cs_document *draft, const struct cs_sizing *const *sizings,
                        size_t count);
@@ -138,10 +142,10 @@ const char *cs_say_doubt_range(const struct cs_document *words, const struct cs_
 void cs_find_facts(const struct cs_document *words, struct cs_comparison_summary *summary);
 void cs_find_dependencies(const struct cs_document *words, struct cs_comparison_summary *summary);
 
-/* The design with less downtime of the compared service than `best` has, if one uncertain value is
- * at the end of its range; of several, the one that wins by most. */
-struct cs_close_call cs_find_close_call(const struct cs_document *words, const struct cs_pair *pair,
-                                        size_t best);
+/* Sets the chances of the designs, of which `best` has the least downtime; and if `may_be_close`,
+ * the close call. */
+void cs_find_chances(const struct cs_document *words, struct cs_comparison_summary *summary,
+                     size_t best, bool may_be_close);
 
 /* Sets the verdict, the choice and the recommendations from the rest (comparison_verdict.c). */
 void cs_judge_comparison(const struct cs_document *words, struct cs_comparison_summary *summary);

@@ -187,6 +187,9 @@ struct cs_comparison_summary {
     struct cs_cause_rows causes;
     struct cs_dependency dependencies[CS_MOST_DEPENDENCIES];
     size_t n_dependencies;
+    double
+        *chances; /* by design: the share of the plausible cases in which it has least downtime */
+    size_t best;  /* the one that has, as simulated */
     struct cs_close_call close; /* between the design that would be chosen and another one */
     struct cs_sizing_recommendation recommendations[CS_MOST_RECOMMENDATIONS]; /* the choice first */
     size_t n_recommendations;

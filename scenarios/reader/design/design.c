@@ -405,6 +405,8 @@ static void check_members(struct cs_reader *reader, const cJSON *root)
                                           "RepairCrews",
                                           "OperatorReaction",
                                           "ForcingDelay",
+                                          "TakeoverFailure",
+                                          "UpdateTime",
                                           "Targets",
                                           "Costs",
                                           "FaultDomains",

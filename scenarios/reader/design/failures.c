@@ -2,7 +2,10 @@
 #include <string.h>
 
 #include "models/actions/hazards.h"
+#include "models/actions/ranges.h"
 #include "scenarios/reader/dates.h"
+#include "scenarios/reader/design/observed.h"
+#include "scenarios/reader/numbers.h"
 #include "scenarios/reader/scenario.h"
 #include "scenarios/reader/settings.h"
 
@@ -12,8 +15,9 @@ static const char *const weekdays[DAYS] = {"Monday", "Tuesday",  "Wednesday", "T
                                            "Friday", "Saturday", "Sunday"};
 
 /* The members of an entry in "Failures". Kinds that recover by themselves lack the last two. */
-enum member { EVERY, ON, AT, DOUBT, REPAIR, CREW, MEMBERS };
-static const char *const members[MEMBERS] = {"Every", "On", "At", "Doubt", "Repair", "Crew"};
+enum member { EVERY, OBSERVED, ON, AT, DOUBT, REPAIR, CREW, MEMBERS };
+static const char *const members[MEMBERS] = {"Every", "Observed", "On",  "At",
+                                             "Doubt", "Repair",   "Crew"};
 
 /* What "Failures" says of a default process. */
 struct given {
@@ -33,6 +37,7 @@ struct failures {
     struct given *given;              /* by default process */
     struct cs_hazard *hazards;        /* the default ones, then the design's own */
     int n_defaults, n_hazards;
+    const cJSON *refused; /* the last "Observed" that has an error */
 };
 
 /* ---- Crews ---- */
@@ -143,6 +148,34 @@ static void read_forcing(struct cs_reader *reader, const cJSON *item, struct cs_
     }
 }
 
+/* 0.05 or "5%". */
+static void read_takeover_failure(struct cs_reader *reader, const cJSON *item,
+                                  struct cs_design *design)
+{
+    if (item == NULL) {
+        return;
+    }
+    double share = cJSON_IsNumber(item) ? item->valuedouble : -1.0;
+    const char *rest = cJSON_IsString(item) ? cs_read_decimal(item->valuestring, &share) : NULL;
+    if (cJSON_IsString(item)) {
+        share = rest != NULL && strcmp(rest + strspn(rest, " "), "%") == 0 ? share / 100.0 : -1.0;
+    }
+    if (!(share >= 0.0 && share <= 1.0)) {
+        cs_expected_literal(reader, item, "a probability from 0 to 1, such as 0.05 or \"5%\"");
+    } else if (design != NULL) {
+        design->takeover_failure_ppm = (int64_t)(share * 1e6 + 0.5);
+    }
+}
+
+static void read_update_time(struct cs_reader *reader, const cJSON *item, struct cs_design *design)
+{
+    cs_time time = 0;
+    if (item != NULL && cs_read_duration(reader, item, 0, CS_UPDATE_TIME_MOST, &time) &&
+        design != NULL) {
+        design->update_time = time;
+    }
+}
+
 /* ---- Processes ---- */
 
 /* Time must pass between two failures, and they must fall into a run that there can be. */
@@ -175,6 +208,10 @@ static void read_times(struct failures *f, const cJSON *item, struct cs_hazard *
     if (every != NULL) {
         read_every(f->reader, every, hazard);
     }
+    if (cs_json_member(item, "Observed") != NULL) {
+        (void)cs_read_observed(f->reader, cs_json_member(item, "Observed"),
+                               &(struct cs_observed_rate){0});
+    }
     if (repair != NULL) {
         (void)cs_read_timing(f->reader, repair, NULL, &hazard->repair_between, &hazard->repair);
     }
@@ -203,6 +240,24 @@ static void take(enum member member, const struct cs_hazard *said, struct cs_haz
     hazard->time_of_day = member == AT ? said->time_of_day : hazard->time_of_day;
     hazard->doubt = member == DOUBT ? said->doubt : hazard->doubt;
     hazard->crew = member == CREW ? said->crew : hazard->crew;
+}
+
+/* Applies "Observed" of the entry, which may be NULL, to a process that has all its other values.
+ */
+static void observe(struct failures *f, const cJSON *item, struct cs_hazard *hazard)
+{
+    const cJSON *text = item == NULL ? NULL : cs_json_member(item, "Observed");
+    struct cs_observed_rate seen;
+    if (text == NULL || cs_observed_rate_of(cs_text_at(text), &seen) != NULL) {
+        return;
+    }
+    if (hazard->never || hazard->every.dist.family == CS_DIST_EXPONENTIAL) {
+        cs_hazard_observe(f->reader->arena, hazard, seen.failures, seen.years);
+    } else if (f->refused != text) {
+        f->refused = text;
+        cs_error_at_key(f->reader, text,
+                        "\"Observed\" updates only an exponential \"Every\". Remove one of them.");
+    }
 }
 
 /* Up to version 1.2, `init` wrote default times into the design. Nobody has given those. */
@@ -273,7 +328,7 @@ static void read_default(struct failures *f, const cJSON *item, struct cs_hazard
         }
     }
     if (any && !strikes && cs_json_member(item, "Every") == NULL &&
-        cs_json_member(item, "Repair") == NULL) {
+        cs_json_member(item, "Repair") == NULL && cs_json_member(item, "Observed") == NULL) {
         cs_missing(f->reader, item, "Every",
                    "the mean time between failures: by default, %s never occurs",
                    cs_hazard_kinds[name.kind].name);
@@ -355,7 +410,7 @@ static bool meet_default(struct failures *f, const cJSON *item, const struct cs_
 
 static void read_own(struct failures *f, const cJSON *item)
 {
-    static const char *const allowed[] = {"Do", "Undo",   "Every", "On",
+    static const char *const allowed[] = {"Do", "Undo",   "Every", "Observed", "On",
                                           "At", "Repair", "Crew",  "Doubt"};
     struct cs_hazard *hazard = &f->hazards[f->n_hazards];
     *hazard = (struct cs_hazard){
@@ -366,7 +421,8 @@ static void read_own(struct failures *f, const cJSON *item)
     cs_check_members(f->reader, item, "a failure", allowed, CS_LEN(allowed));
     read_times(f, item, hazard);
     read_steps(f, item, hazard);
-    if (cs_json_member(item, "Every") == NULL) {
+    hazard->never |= cs_json_member(item, "Every") == NULL;
+    if (cs_json_member(item, "Every") == NULL && cs_json_member(item, "Observed") == NULL) {
         cs_missing(f->reader, item, "Every",
                    "the mean time between failures, such as \"exponential(1000d)\"");
     }
@@ -384,7 +440,10 @@ static void read_own(struct failures *f, const cJSON *item)
                             of_repairs[i]);
         }
     }
-    f->n_hazards += has_name && meet_default(f, item, hazard);
+    if (has_name && meet_default(f, item, hazard)) {
+        observe(f, item, hazard);
+        f->n_hazards++;
+    }
 }
 
 /* ---- All of them ---- */
@@ -588,6 +647,8 @@ void cs_design_read_failures(struct cs_reader *reader, const cJSON *root, struct
     warn_of_idle_crews(reader, root);
     read_reaction(reader, cs_json_member(root, "OperatorReaction"), design);
     read_forcing(reader, cs_json_member(root, "ForcingDelay"), design);
+    read_takeover_failure(reader, cs_json_member(root, "TakeoverFailure"), design);
+    read_update_time(reader, cs_json_member(root, "UpdateTime"), design);
     if (all == NULL || !cs_is_object(reader, all, "\"Failures\"")) {
         return;
     }
@@ -604,6 +665,15 @@ void cs_design_read_failures(struct cs_reader *reader, const cJSON *root, struct
     }
     read_entries(&f, all, true);
     read_entries(&f, all, false);
+    for (int i = 0; i < f.n_defaults; i++) {
+        /* A rate for one part replaces what was seen of its kind, and "never" stays. */
+        const struct given *given = &f.given[i];
+        const bool is_off = f.hazards[i].never && (given->entries[EVERY] != NULL ||
+                                                   !cs_hazard_kinds[f.hazards[i].kind].never);
+        if (!is_off && given->matches[OBSERVED] >= given->matches[EVERY]) {
+            observe(&f, given->entries[OBSERVED], &f.hazards[i]);
+        }
+    }
     if (design != NULL) {
         warn_of_unused(&f, all);
     }

@@ -172,7 +172,8 @@ Test(subjects, a_choice_that_plausible_rates_reverse_is_too_close_to_call)
 #define SCREEN                                                                                     \
     " --years 200 --json | jq -r '.screen | .choice, .tooClose, .recommendations[].title'"
     EXPECT(INIT("a.json", "--nodes SERVER") INIT("b.json", "") "@ compare a.json b.json" SCREEN,
-           "null\ntrue\nThe choice between A and B is too close to call\nFind out the MTBF of ");
+           "null\ntrue\nThe choice between A and B is too close to call\nFind out the MTTR of "
+           "storage failure");
     EXPECT("@ compare b.json --with Failures.StorageFailure.Every=never" SCREEN,
            "B\nfalse\nChoose design B");
 }
@@ -180,20 +181,20 @@ Test(subjects, a_choice_that_plausible_rates_reverse_is_too_close_to_call)
 /* What B saves at the longer end of the MTBF, against what it saves when that MTBF is entered. */
 #define AS_ENTERED(change, rate)                                                                   \
     "said=$(@ compare d.json --with '" change "' --years 200 --width 999 | "                       \
-    "sed -n 's/^Find out the MTBF .* B has \\([0-9]*\\) min.* less downtime .*/\\1/p'); "          \
+    "sed -n 's/^Find out the MTTR .* B has \\([0-9]*\\) min.* less downtime .*/\\1/p'); "          \
     "found=$(@ compare d.json --with '" change "' --set Failures." rate " --years 600 | "          \
     "sed -n '1s/.* saves \\([0-9]*\\) min.*/\\1/p'); echo $said $found; "                          \
-    "[ $((said - found)) -le 1 ] && [ $((found - said)) -le 1 ] && [ $said -gt 3 ] && echo same"
+    "[ $((said - found)) -le 1 ] && [ $((found - said)) -le 1 ] && [ $said -gt 2 ] && echo same"
 
 Test(subjects, a_whole_and_its_parts_are_one_uncertain_value)
 {
-    EXPECT(INIT("d.json", "") AS_ENTERED("Storage.Controllers=[A,B]", "StorageFailure.Every=15y"),
+    EXPECT(INIT("d.json", "") AS_ENTERED("Storage.Controllers=[A,B]", "StorageFailure.Repair=193m"),
            "same");
-    EXPECT(AS_ENTERED("Networks[Public].Switches=[S1,S2]", "NetworkFailure.Every=30y"), "same");
+    EXPECT(AS_ENTERED("Networks[Public].Switches=[S1,S2]", "NetworkFailure.Repair=31m"), "same");
     EXPECT("@ compare d.json --set 'Storage.Controllers=[A,B]' --with Storage.Controllers=null "
            "--years 100 --width 999",
            "30 years in A, 5 years in B. Both follow from one assumption.",
-           "MTBF of storage failure in B. If it is 15 years, B has 33 min more");
+           "MTTR of storage failure. If it is 3 h 13 min, B has 35 min more");
     EXPECT("@ compare d.json --with Failures.StorageFailure.Every=30y --years 100 --width 999",
            "MTBF of storage failure in A.", "!Both follow");
 }

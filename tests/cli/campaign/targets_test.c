@@ -86,8 +86,8 @@ Test(years_targets, can_differ_by_type_of_failure)
 Test(years_targets, say_which_assumption_decides)
 {
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.96%' --width 999",
-           " decides whether the target is met. It alone moves the downtime of log-in between ",
-           "the target allows 3 h 30 min. Measure it first.\n");
+           "The target is met in 1 of 10 plausible cases. Plausible range: 3 to 15 h a year.",
+           "Find out first: the MTBF of storage failure (assumed: 5 years).");
 }
 
 Test(years_targets, are_in_files_and_survive_a_merge)

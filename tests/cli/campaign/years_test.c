@@ -70,10 +70,8 @@ Test(years, what_is_in_doubt_is_not_called_assumed)
     expect(PAIR "sed 's/\"Every\"/\"Doubt\":2,\"Every\"/; "
                 "s/\"Failures\"/\"OperatorReaction\":\"9m\",&/' pair.json >doubt.json; "
                 "@ campaign doubt.json --years 20 --width 1000 --details",
-           0, "are uncertain by as much as the design states. With", "assumed");
-    expect("sed 's/}}$/,\"ServerHardware\":{}}}/' doubt.json >both.json; "
-           "@ campaign both.json --years 20 --width 1000 --details --service 'node A'",
-           0, "and by a factor of 3 either way where they are assumed", NULL);
+           0, "(uncertain: 1 year). It alone moves the downtime of Cluster PAIR from 30 min to 2 h",
+           "assumed");
 }
 
 /* A node without cables is no node more, and the program is not to blame for what it does. */

@@ -2,6 +2,7 @@
 #include "tests/cli/truth/assessment.h"
 
 #include <criterion/criterion.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -232,18 +233,15 @@ static void check_target(struct evidence *evidence, const cJSON *row, size_t sid
 static void check_robustness(struct evidence *evidence)
 {
     const char *text = text_in(member(evidence->json, "summary"), "robustness");
-    bool is_met = cJSON_IsTrue(member(member(evidence->json, "after"), "meetsAll"));
-    bool differs = false, is_lost = false;
     const cJSON *it = NULL;
-    cJSON_ArrayForEach(it, member(evidence->json, "sensitivity"))
+    cJSON_ArrayForEach(it, member(member(evidence->json, "after"), "givenTargets"))
     {
-        differs = differs || !cJSON_IsNull(member(it, "otherChoice"));
-        is_lost = is_lost || (is_met && !cJSON_IsTrue(member(it, "meetsAll")));
+        const double tenths = 10 * cJSON_GetNumberValue(member(it, "chance"));
+        char said[32];
+        snprintf(said, sizeof said, "%.0f of 10", tenths + 0.001);
+        require(evidence, !(tenths > 0.6 && tenths < 9.4) || strstr(text, said) != NULL,
+                "robustness: another chance");
     }
-    require(evidence, !differs || strstr(text, "stays the same") == NULL,
-            "robustness: the choice differs");
-    require(evidence, is_lost == (strstr(text, "no longer met") != NULL),
-            "robustness: wrong about the targets");
 }
 
 /* ---- Other commands ---- */

@@ -90,8 +90,7 @@ static void doctor_verdict(void)
                     "target: Met: 1 h, but");
     expect_for_text(first(top("summary"), "targets"), "after", "Met: 1 s", "target: Met: 1 s is n");
     expect_finding(top("targets")->child, "allowed_us", cJSON_CreateNumber(1), "target: Met");
-    expect_for_text(top("summary"), "robustness", "The choice stays the same.", "robustness: the");
-    expect_for_text(top("summary"), "robustness", "", "robustness: wrong");
+    expect_for_text(top("summary"), "robustness", "", "robustness: another chance");
 }
 
 Test(assessed, a_reachable_target_and_its_doctored_copies)

@@ -1,0 +1,74 @@
+/* Judges each goal in each case, and counts. */
+#include "study/evaluation/chances.h"
+
+struct cs_design_cases cs_design_cases_of(struct cs_arena *arena, const struct cs_goals *goals,
+                                          const struct cs_goal_standing *standings,
+                                          const struct cs_sizing *sizing)
+{
+    const struct cs_sizing_service **services = CS_NEW_ARRAY(
+        arena, const struct cs_sizing_service *, goals->n_subjects + 1);
+    for (size_t s = 0; s < goals->n_subjects; s++) {
+        services[s] = cs_sizing_most_down(sizing, goals->subjects[s].id);
+        CS_ASSERT(services[s] != NULL);
+    }
+    return (struct cs_design_cases){goals, standings, sizing, services};
+}
+
+int cs_misses_in(const struct cs_design_cases *design, size_t goal, size_t i)
+{
+    const struct cs_goal *it = &design->goals->list[goal];
+    if (it->kind == CS_GOAL_AVAILABILITY) {
+        return cs_downtime_in(design->services[it->subject], i) > (double)it->allowed;
+    }
+    /* Recording doesn't wait for the central servers, whose takeover the cases vary. */
+    const bool varies = it->kind == CS_GOAL_OUTAGE && design->sizing->takeovers != NULL &&
+                        cs_service_class_of(design->goals->subjects[it->subject].services[0]) !=
+                            CS_SERVICE_RECORDING;
+    int count = 0;
+    for (int type = 0; type < CS_AFTER_TYPES; type++) {
+        const struct cs_single_standing *after = &design->standings[goal].after[type];
+        count += varies && !after->lasts && after->tasks == 0
+                     ? (double)after->value * design->sizing->takeovers[i] > (double)it->allowed
+                     : after->result == CS_TARGET_MISSED;
+    }
+    return count;
+}
+
+void cs_weigh_design(struct cs_open_question *question, const struct cs_design_cases *design)
+{
+    for (size_t s = 0; s < design->goals->n_subjects; s++) {
+        cs_weigh_inputs(question, design->services[s]);
+    }
+}
+
+struct cs_chances cs_chances_of(struct cs_arena *arena, const struct cs_design_cases *design)
+{
+    const struct cs_goals *goals = design->goals;
+    double *each = CS_NEW_ARRAY(arena, double, goals->count + 1);
+    struct cs_open_question missed = {0};
+    for (size_t g = 0; g < goals->count; g++) {
+        const enum cs_target_result result = design->standings[g].result;
+        const bool is_known = goals->list[g].kind == CS_GOAL_AVAILABILITY ||
+                              result == CS_TARGET_MET || result == CS_TARGET_MISSED;
+        size_t met = 0;
+        for (size_t i = 0; is_known && i < CS_CASES; i++) {
+            met += cs_misses_in(design, g, i) == 0;
+        }
+        each[g] = is_known ? (double)met / CS_CASES : -1.0;
+        /* A goal that is out of reach would hide what decides the others. */
+        for (size_t i = 0; met >= CS_CASES / 20 && i < CS_CASES; i++) {
+            missed.outcomes[i] |= cs_misses_in(design, g, i) > 0;
+        }
+    }
+    size_t all = 0;
+    for (size_t i = 0; i < CS_CASES; i++) {
+        bool meets = goals->count > 0;
+        for (size_t g = 0; meets && g < goals->count; g++) {
+            meets = each[g] < 0.0 || cs_misses_in(design, g, i) == 0;
+        }
+        all += meets;
+    }
+    cs_weigh_design(&missed, design);
+    return (struct cs_chances){each, (double)all / CS_CASES,
+                               cs_is_open(cs_chance_of(&missed, 0)) ? missed.measure : NULL};
+}

@@ -1,0 +1,33 @@
+/* study/evaluation/chances.h: how a design stands with its goals in the plausible cases
+ * (campaign/cases.h). */
+#ifndef CS_STUDY_EVALUATION_CHANCES_H
+#define CS_STUDY_EVALUATION_CHANCES_H
+
+#include "campaign/cases.h"
+#include "study/evaluation/goals.h"
+
+/* Where the figures of one design come from. */
+struct cs_design_cases {
+    const struct cs_goals *goals;
+    const struct cs_goal_standing *standings;        /* by goal */
+    const struct cs_sizing *sizing;                  /* with its cases */
+    const struct cs_sizing_service *const *services; /* by subject */
+};
+
+/* The list is the arena's. */
+struct cs_design_cases cs_design_cases_of(struct cs_arena *arena, const struct cs_goals *goals,
+                                          const struct cs_goal_standing *standings,
+                                          const struct cs_sizing *sizing);
+
+/* The types of failure after which the design misses a limit in the case; 1 for a missed
+ * availability. Outages that end by themselves grow with the takeover time; other limits are as
+ * they were judged. */
+int cs_misses_in(const struct cs_design_cases *design, size_t goal, size_t i);
+
+/* Considers the inputs of all its subjects, and of takeovers, as the one to measure. */
+void cs_weigh_design(struct cs_open_question *question, const struct cs_design_cases *design);
+
+/* The lists are the arena's. */
+struct cs_chances cs_chances_of(struct cs_arena *arena, const struct cs_design_cases *design);
+
+#endif

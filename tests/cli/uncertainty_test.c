@@ -1,0 +1,62 @@
+/* Chances, the user's own experience, takeovers that fail, and patching. */
+#include <criterion/criterion.h>
+
+#include "tests/cli/test/suite_support.h"
+
+#define DESIGN   "@ init design d.json --template xprotect --controllers 1 >o; "
+#define CAMPAIGN "@ campaign d.json --years 200 --jobs 1 "
+#define OBSERVED "--set 'Failures.StorageFailure.Observed="
+#define WAYS     "@ compare d.json --architectures --years 100 --jobs 1 --json "
+#define PATCHING " | jq -c '[.architectures.ways[] | {(.id): .patchingYear_us}] | add'"
+
+Test(uncertain, a_looser_target_has_a_better_chance)
+{
+    expect(DESIGN "for t in 99.999 99.95 99.9 90; do " CAMPAIGN "--target \"Log in=$t%\" --json; "
+                  "done | jq -sc '[.[].targets[0].chance] | [.[0], . == unique, .[3]]'",
+           0, "[0,true,1]");
+}
+
+Test(uncertain, the_chances_of_the_ways_add_up_and_one_that_misses_is_no_rival)
+{
+    expect(DESIGN WAYS "--target 'Log in=99.97%' | jq -c '.architectures.ways | "
+                       "[(map(.chance) | add * 100 | round), "
+                       "(.[] | select(.id == \"single-server\") | .chance <= .targets[0].chance)]'",
+           0, "[100,true]");
+}
+
+Test(uncertain, experience_moves_a_rate_and_narrows_its_range)
+{
+    expect(DESIGN
+           "(" CAMPAIGN "--json; " CAMPAIGN OBSERVED "20 in 400 server-years' --json) | "
+           "jq -sc 'map(.failures[] | "
+           "select(.name == \"StorageFailure\")) | [.[1].provenance, "
+           ".[1].everyLow_us > .[0].everyLow_us, .[1].everyHigh_us / .[1].everyLow_us < 2.1]'",
+           0, "[\"measured\",true,true]");
+}
+
+Test(uncertain, impossible_experience_is_refused)
+{
+    expect(DESIGN CAMPAIGN OBSERVED "-2 in 30 years' 2>&1", 2, "such as \"2 in 30 years\"");
+    expect(CAMPAIGN OBSERVED "2.5 in 30 years' 2>&1", 2, "a whole number of failures");
+    expect(CAMPAIGN OBSERVED "2 in 0 years' 2>&1", 2, "a time from 0.01");
+    expect(CAMPAIGN OBSERVED "9000 in 2 years' 2>&1", 2, "at most one failure a day");
+    expect(CAMPAIGN "--set TakeoverFailure=1.5 2>&1", 2, "TakeoverFailure");
+}
+
+Test(uncertain, a_takeover_can_fail_in_each_architecture_that_has_one)
+{
+    expect("for d in xprotect failover-pair availability-group virtual-server; do for p in 0 1; do "
+           "@ campaign " CS_SOURCE_DIR "/scenarios/designs/$d.json --years 300 --jobs 1 --json "
+           "--set TakeoverFailure=$p; done | jq -s 'map(.services[] | select(.id == \"client/Log "
+           "in\") "
+           "| .downtimeYear_us.value) | .[1] - .[0] > 3e8'; done | uniq -c",
+           0, "4 true");
+}
+
+Test(uncertain, installing_for_longer_stops_only_a_single_server_for_longer)
+{
+    expect(DESIGN WAYS PATCHING " >a; " WAYS "--set UpdateTime=15m" PATCHING
+                                " | jq -sc '. as [$b, $a] | [\"single-server\", \"cluster\"] | "
+                                "map(($b[.] - $a[.]) / 6e8 | round | fabs)' - a",
+           0, "[12,0]");
+}
