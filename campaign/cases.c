@@ -17,7 +17,7 @@ const uint16_t *cs_case_ranks(struct cs_arena *arena, const char *key)
     return ranks;
 }
 
-double cs_chance_of(const struct cs_open_question *question, uint8_t outcome)
+double cs_chance_of(const struct cs_case_question *question, uint8_t outcome)
 {
     size_t count = 0;
     for (size_t i = 0; i < CS_CASES; i++) {
@@ -28,7 +28,7 @@ double cs_chance_of(const struct cs_open_question *question, uint8_t outcome)
 
 /* By how much the chances of the outcomes vary with the tenth of its range that the input is in:
  * its first-order sensitivity index, but for a factor that all inputs share. */
-static double tells(const struct cs_open_question *question, const uint16_t *ranks)
+static double tells(const struct cs_case_question *question, const uint16_t *ranks)
 {
     enum { PARTS = 10 };
     double counts[CS_OUTCOMES_MOST][PARTS + 1] = {{0.0}};
@@ -48,7 +48,7 @@ static double tells(const struct cs_open_question *question, const uint16_t *ran
 }
 
 /* A rate or repair that hardly moves the downtime could tell something only by accident. */
-void cs_weigh_inputs(struct cs_open_question *question, const struct cs_sizing_service *service)
+void cs_weigh_inputs(struct cs_case_question *question, const struct cs_sizing_service *service)
 {
     const struct cs_sizing_guess *all = service->sensitivity.guesses;
     for (size_t i = 0; i < service->sensitivity.n_guesses; i++) {

@@ -33,16 +33,16 @@ static inline double cs_downtime_in(const struct cs_sizing_service *service, siz
 }
 
 /* A question that has one of a few outcomes in each case. It begins zeroed. */
-struct cs_open_question {
+struct cs_case_question {
     uint8_t outcomes[CS_CASES];            /* below CS_OUTCOMES_MOST */
     const struct cs_sizing_guess *measure; /* the input that tells most about it; NULL */
     double tells;
 };
 
 /* The share of the cases with this outcome, from 0 to 1. */
-double cs_chance_of(const struct cs_open_question *question, uint8_t outcome);
+double cs_chance_of(const struct cs_case_question *question, uint8_t outcome);
 
 /* Considers the inputs of the service for `measure`, which then lives as long as they do. */
-void cs_weigh_inputs(struct cs_open_question *question, const struct cs_sizing_service *service);
+void cs_weigh_inputs(struct cs_case_question *question, const struct cs_sizing_service *service);
 
 #endif

@@ -15,6 +15,7 @@
 
 struct listing {
     struct cs_arena *arena;
+    const struct cs_design *design;
     struct cs_inputs inputs;
     double *normal; /* by rank: its place in a normal distribution with 90 % from 0 to 1 */
 };
@@ -115,11 +116,18 @@ static void add_takeover(struct listing *l, const struct cs_design *design)
 
 /* ---- Failures ---- */
 
-static bool is_same(const struct cs_uncertain *a, const struct cs_uncertain *b)
+/* People read the kind whose entry in "Failures" works in every architecture. */
+static const char *kind_title(const struct listing *l, const struct cs_hazard *hazard)
+{
+    return cs_hazard_kinds[cs_hazard_general_kind(l->design, hazard)].title;
+}
+
+static bool is_same(const struct listing *l, const struct cs_uncertain *a,
+                    const struct cs_uncertain *b)
 {
     return a->hazard != NULL && a->hazard->kind != CS_NONE && a->hazard->kind == b->hazard->kind &&
-           a->told.about == b->told.about && a->best == b->best && a->worst == b->worst &&
-           strcmp(a->told.value, b->told.value) == 0;
+           kind_title(l, a->hazard) == kind_title(l, b->hazard) && a->told.about == b->told.about &&
+           a->best == b->best && a->worst == b->worst && strcmp(a->told.value, b->told.value) == 0;
 }
 
 /* Returns its place. */
@@ -142,9 +150,9 @@ static int add_time(struct listing *l, const struct cs_hazard *hazard, bool of_r
                                    .best = is_certain ? 1.0 : best / mean,
                                    .worst = is_certain ? 1.0 : worst / mean};
     for (struct cs_uncertain *it = l->inputs.list; it < input; it++) {
-        if (is_same(it, input)) {
+        if (is_same(l, it, input)) {
             it->told.name = cs_hazard_kinds[kind].name;
-            it->told.title = cs_hazard_kinds[kind].title;
+            it->told.title = kind_title(l, hazard);
             return (int)(it - l->inputs.list);
         }
     }
@@ -152,8 +160,9 @@ static int add_time(struct listing *l, const struct cs_hazard *hazard, bool of_r
         l->arena, "%s of %s", of_repair ? "repair" : "rate",
         kind == CS_NONE ? hazard->name : cs_hazard_kinds[cs_hazard_range_of(kind).family].name);
     input->told.name = hazard->name;
-    input->told.title = range.basis == CS_RANGE_DEFAULT ? cs_hazard_kind_title(hazard)
-                                                        : cs_hazard_title(l->arena, hazard);
+    input->told.title = range.basis == CS_RANGE_DEFAULT && hazard->kind != CS_NONE
+                            ? kind_title(l, hazard)
+                            : cs_hazard_title(l->arena, hazard);
     if (range.basis == CS_RANGE_DEFAULT && !of_repair) {
         input->told.evidence = cs_hazard_range_of(kind).evidence;
     }
@@ -167,6 +176,7 @@ struct cs_inputs cs_inputs_of(struct cs_arena *arena, const struct cs_design *de
     const size_t n = (size_t)states->n;
     struct listing l = {
         arena,
+        design,
         {.list = CS_NEW_ARRAY(arena, struct cs_uncertain, 2 * n + CS_TAKEOVER_INPUTS),
          .every = CS_NEW_ARRAY(arena, int, n),
          .repair = CS_NEW_ARRAY(arena, int, n)},

@@ -31,6 +31,7 @@ struct cs_uncertainty {
     const struct cs_states *states;
     struct cs_inputs inputs;
     bool lacks_overlaps; /* and nothing else */
+    bool lacks_waits;    /* after takeovers that fail, which grow with the rates alone */
     double *factors;     /* by input: so many times as long is its time at present */
     struct lump *lumps;
     struct term *terms;
@@ -126,7 +127,9 @@ struct cs_uncertainty *cs_uncertainty_new(struct cs_arena *arena,
                                  .design = campaign->scenario->design,
                                  .states = states,
                                  .inputs = cs_inputs_of(arena, campaign->scenario->design, states),
-                                 .lacks_overlaps = is_chain && states->depth == 1};
+                                 .lacks_overlaps = is_chain && states->depth == 1,
+                                 .lacks_waits = campaign->scenario->design->takeover_failure_ppm >
+                                                0};
     u->factors = CS_NEW_ARRAY(arena, double, (size_t)u->inputs.count);
     find_terms(u, time);
     return u;
@@ -194,11 +197,12 @@ static double downtime(const struct cs_rescaling *it)
         }
     }
     for (int i = 0; it->overlaps > 0.0 && i < u->states->n; i++) {
-        overlapping += it->shares[i] > 0.0 ? it->shares[i] * exposure(u, i) : 0.0;
+        const double more = u->lacks_waits ? 1.0 / u->factors[u->inputs.every[i]] : exposure(u, i);
+        overlapping += it->shares[i] > 0.0 ? it->shares[i] * more : 0.0;
     }
     /* Of states beyond one failure, the sum of all probabilities has only a part. */
     sum = (sum > 0.0 ? it->scale * sum / (u->states->depth > 1 ? time : 1.0) : 0.0) +
-          it->overlaps * overlapping * overlapping + it->planned;
+          it->overlaps * overlapping * (u->lacks_waits ? 1.0 : overlapping) + it->planned;
     return sum < (double)CS_YEAR ? sum : (double)CS_YEAR;
 }
 
@@ -296,7 +300,8 @@ static void fit(struct cs_rescaling *it, const struct cs_state_parts *parts,
     /* Neither the error of the simulation is a sign of overlaps, nor that of the chain, whose short
      * outages are means of a few tries. */
     const double single = chain * 1.02 * (found->low > 0.0 ? found->value / found->low : 1.0);
-    if (it->of->lacks_overlaps && wanted > single && share_overlaps(it, parts, service)) {
+    if ((it->of->lacks_overlaps || it->of->lacks_waits) && wanted > single &&
+        share_overlaps(it, parts, service)) {
         it->overlaps = wanted - single;
     }
     it->scale = chain > 0.0 ? (wanted - it->overlaps) / chain : 1.0;
@@ -406,7 +411,7 @@ static void add_cases(const struct cs_rescaling *it, struct cs_sizing_service *s
     to->doubt_high_us = sorted[CS_CASES - 1 - CS_CASES / 20];
     const double allowed = (1.0 - service->target.availability) * (double)CS_YEAR;
     const bool is_open = to->doubt_low_us <= allowed && allowed < to->doubt_high_us;
-    struct cs_open_question question = {0};
+    struct cs_case_question question = {0};
     for (size_t i = 0; i < CS_CASES; i++) {
         question.outcomes[i] = cases[i] <= (is_open ? allowed : sorted[CS_CASES / 2]);
     }

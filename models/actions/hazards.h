@@ -113,6 +113,9 @@ enum cs_hazard_match cs_hazard_match(const struct cs_design *design, const struc
  * Server, Log Server and Data Collector. */
 const char *cs_hazard_service(const struct cs_design *design, const struct cs_hazard *hazard);
 
+/* The most general kind whose entry in "Failures" applies to a default process. */
+int cs_hazard_general_kind(const struct cs_design *design, const struct cs_hazard *hazard);
+
 /* Its kind, or the one that a failure of the design's own is named after; CS_NONE. */
 int cs_hazard_kind(const struct cs_hazard *hazard);
 

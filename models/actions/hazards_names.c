@@ -55,6 +55,11 @@ static bool has_counterparts(const struct cs_design *design, const struct cs_haz
                : of != CS_PT_COMPONENT || cs_hazard_service(design, hazard) != NULL;
 }
 
+int cs_hazard_general_kind(const struct cs_design *design, const struct cs_hazard *hazard)
+{
+    return has_counterparts(design, hazard) ? cs_hazard_kinds[hazard->kind].general : hazard->kind;
+}
+
 enum cs_hazard_match cs_hazard_match(const struct cs_design *design, const struct cs_hazard *hazard,
                                      struct cs_hazard_name name)
 {

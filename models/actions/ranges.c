@@ -2,6 +2,7 @@
 #include "models/actions/ranges.h"
 
 #include <inttypes.h>
+#include <math.h>
 
 #include "models/actions/hazards.h"
 #include "sim/base/real.h"
@@ -103,24 +104,27 @@ void cs_hazard_observe(struct cs_arena *arena, struct cs_hazard *hazard, int64_t
             before = scaled(&hazard->every, (const double[]){1.0 / 3.0, 3.0}, CS_RANGE_LIMITS);
         }
         shape = shape_for((double)before.to / (double)before.from);
-        for_mean = shape * mean;
         for_range = cs_gamma_p_inverse(shape, 0.95) * (double)before.from;
+        if (years * YEAR < (double)before.from * cs_gamma_p_inverse((double)failures + 0.5, 0.05)) {
+            shape = 0.5; /* so many failures refute the range */
+            for_range = shape * mean;
+        }
+        for_mean = shape * mean;
     }
     shape += (double)failures;
     for_range += years * YEAR;
-    const double updated = (for_mean + years * YEAR) / shape;
-    const double longest = for_range / cs_gamma_p_inverse(shape, 0.05);
+    const double updated = fmin((for_mean + years * YEAR) / shape, RAREST);
+    const cs_time unit = updated > (double)(1000 * CS_DAY) ? CS_DAY : CS_MINUTE;
+    const bool counts = years * YEAR + (double)failures * mean >= 0.1 * for_mean;
     hazard->every = (struct cs_duration){
-        {.family = CS_DIST_EXPONENTIAL,
-         .a = (cs_time)((updated < RAREST ? updated : RAREST) / (double)CS_MINUTE + 1.0) *
-              CS_MINUTE},
-        CS_PROV_MEASURED,
+        {.family = CS_DIST_EXPONENTIAL, .a = (cs_time)(updated / (double)unit + 0.5) * unit},
+        counts ? CS_PROV_MEASURED : hazard->every.provenance,
         cs_arena_printf(arena, "%" PRId64 " in %g years%s", failures, years,
                         hazard->never ? "" : ", together with the earlier estimate")};
-    const double most = 100.0 * RAREST;
-    const double shortest = for_range / cs_gamma_p_inverse(shape, 0.95);
-    hazard->every_between = (struct cs_between){(cs_time)(shortest < RAREST ? shortest : RAREST),
-                                                (cs_time)(longest < most ? longest : most),
-                                                CS_RANGE_OBSERVED};
+    /* A default at the end of its range could otherwise leave it. */
+    const double shortest = fmin(for_range / cs_gamma_p_inverse(shape, 0.95), updated);
+    const double longest = fmax(for_range / cs_gamma_p_inverse(shape, 0.05), updated);
+    hazard->every_between = (struct cs_between){
+        (cs_time)shortest, (cs_time)fmin(longest, 100.0 * RAREST), CS_RANGE_OBSERVED};
     hazard->never = false;
 }

@@ -105,9 +105,6 @@ static void put_figures(struct cs_text *out, const struct cs_sizing_service *ser
     estimate(out, "availability", &service->availability, seen);
     estimate(out, "downtimeYear_us", &service->downtime_us, seen);
     estimate(out, "outagesYear", &service->outages, seen);
-    const struct cs_sizing_sensitivity *range = &service->sensitivity;
-    number(out, "doubtLowYear_us", range->cases != NULL ? range->doubt_low_us : NAN);
-    number(out, "doubtHighYear_us", range->cases != NULL ? range->doubt_high_us : NAN);
     cs_json_count(out, "seen", service->seen);
     put_lengths(out, service);
     cs_json_integer(out, "budgetYear_us", service->budget_us);
@@ -130,6 +127,9 @@ static void put_service(struct cs_text *out, const struct cs_sizing_service *ser
     cs_json_begin(out, NULL, "{");
     string(out, "id", service->subject);
     put_figures(out, service);
+    const struct cs_sizing_sensitivity *range = &service->sensitivity;
+    number(out, "doubtLowYear_us", range->cases != NULL ? range->doubt_low_us : NAN);
+    number(out, "doubtHighYear_us", range->cases != NULL ? range->doubt_high_us : NAN);
     cs_json_flag(out, "disagrees", service->disagrees);
     cs_text_puts(out, "}");
 }
@@ -222,12 +222,12 @@ static void put_processes(struct cs_text *out, const struct cs_sizing *sizing)
         string(out, "repairSource", process->repair_source);
         number(out, "strikesYear", process->strikes);
         string(out, "evidence", process->evidence);
-        number(out, "everyLow_us", round(process->shortest_us));
-        number(out, "everyHigh_us", round(process->longest_us));
+        number(out, "everyLow_us", process->longest_us > 0 ? process->shortest_us : NAN);
+        number(out, "everyHigh_us", process->longest_us > 0 ? process->longest_us : NAN);
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");
-    number(out, "takeoverFailure", sizing->takeover_failure);
+    number(out, "failedTakeovers", sizing->takeover_failure);
     cs_json_begin(out, "operatorReaction", "{");
     string(out, "after", sizing->reaction);
     string(out, "provenance", sizing->reaction_provenance);

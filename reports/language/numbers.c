@@ -341,7 +341,8 @@ const char *cs_say_exactly(double number, char *buffer, size_t size)
 {
     enum { LEAST = 15, MOST = 17 };
     for (int digits = LEAST; digits <= MOST; digits++) {
-        (void)snprintf(buffer, size, "%.*g", digits, number);
+        /* Readers of JSON refuse whole numbers beyond 2^53, unless they have an exponent. */
+        (void)snprintf(buffer, size, fabs(number) < 9e15 ? "%.*g" : "%.*e", digits, number);
         if (strtod(buffer, NULL) == number) {
             break;
         }

@@ -46,8 +46,8 @@ struct cs_way_score cs_score_of(const struct cs_goals *goals,
 
 struct rank {
     struct cs_way_score score;
-    int types; /* of failure that miss a limit */
-    int usual; /* its faults as simulated: it has all that helps only if it misses a target there */
+    int types;                 /* of failure that miss a limit */
+    struct cs_way_score usual; /* as simulated */
     double downtime;
     const struct cs_way *way;
 };
@@ -68,7 +68,7 @@ static struct rank rank_of(const struct cs_contender *it, const bool *decides, s
     struct rank rank = {.downtime = i == AS_SIMULATED ? it->way->service->downtime_us.value
                                                       : cs_downtime_in(it->way->service, i),
                         .way = it->way};
-    int deciding = 0, met = 0;
+    int deciding = 0, met = 0, usually_met = 0;
     for (size_t g = 0; g < goals->count; g++) {
         const struct cs_goal_standing *standing = &it->way->standings[g];
         const bool is_yearly = goals->list[g].kind == CS_GOAL_AVAILABILITY;
@@ -79,10 +79,12 @@ static struct rank rank_of(const struct cs_contender *it, const bool *decides, s
                                             : !is_yearly && standing->result == CS_TARGET_UNDECIDED;
         rank.types += is_yearly ? 0 : misses;
         rank.score.faults += fault;
-        rank.usual += fault_of(standing->result);
         deciding += decides[g];
         met += decides[g] && fault == 0;
+        rank.usual.faults += fault_of(standing->result);
+        usually_met += decides[g] && fault_of(standing->result) == 0;
     }
+    rank.usual.is_settled = deciding > 0 && usually_met == deciding;
     rank.score.is_settled = deciding > 0 && met == deciding;
     return rank;
 }
@@ -94,13 +96,15 @@ static int compare_targets(const struct rank *a, const struct rank *b)
            : a->score.is_settled != b->score.is_settled ? b->score.is_settled - a->score.is_settled
            : a->score.is_settled                        ? 0
            : a->types != b->types                       ? a->types - b->types
-                                                        : a->usual - b->usual;
+                                                        : a->usual.faults - b->usual.faults;
 }
 
+/* A way that meets the targets as simulated was built to be cheap, not to have little downtime. So
+ * where several such miss them in a case, the price still decides. */
 static bool is_better(const struct rank *a, const struct rank *b)
 {
     int order = compare_targets(a, b);
-    if (order == 0 && a->score.is_settled) {
+    if (order == 0 && (a->score.is_settled || (a->usual.is_settled && b->usual.is_settled))) {
         order = cs_prices_compare(&a->way->estimate, &b->way->estimate);
         order = order != 0 ? order : b->way->type->is_documented - a->way->type->is_documented;
     }
@@ -159,7 +163,7 @@ void cs_ways_choose(struct cs_arena *arena, const struct cs_contender *contender
     result->reason = leader->score.is_settled ? CS_CHOICE_PRICE
                      : it.chosen == it.leader ? CS_CHOICE_DOWNTIME
                                               : CS_CHOICE_TIE;
-    struct cs_open_question best = {0};
+    struct cs_case_question best = {0};
     for (size_t i = 0; i < CS_CASES; i++) {
         best.outcomes[i] = (uint8_t)decide(contenders, count, decides, i).chosen;
     }

@@ -34,7 +34,7 @@ int cs_misses_in(const struct cs_design_cases *design, size_t goal, size_t i)
     return count;
 }
 
-void cs_weigh_design(struct cs_open_question *question, const struct cs_design_cases *design)
+void cs_weigh_design(struct cs_case_question *question, const struct cs_design_cases *design)
 {
     for (size_t s = 0; s < design->goals->n_subjects; s++) {
         cs_weigh_inputs(question, design->services[s]);
@@ -45,7 +45,7 @@ struct cs_chances cs_chances_of(struct cs_arena *arena, const struct cs_design_c
 {
     const struct cs_goals *goals = design->goals;
     double *each = CS_NEW_ARRAY(arena, double, goals->count + 1);
-    struct cs_open_question missed = {0};
+    struct cs_case_question missed = {0};
     for (size_t g = 0; g < goals->count; g++) {
         const enum cs_target_result result = design->standings[g].result;
         const bool is_known = goals->list[g].kind == CS_GOAL_AVAILABILITY ||

@@ -25,7 +25,7 @@ struct cs_design_cases cs_design_cases_of(struct cs_arena *arena, const struct c
 int cs_misses_in(const struct cs_design_cases *design, size_t goal, size_t i);
 
 /* Considers the inputs of all its subjects, and of takeovers, as the one to measure. */
-void cs_weigh_design(struct cs_open_question *question, const struct cs_design_cases *design);
+void cs_weigh_design(struct cs_case_question *question, const struct cs_design_cases *design);
 
 /* The lists are the arena's. */
 struct cs_chances cs_chances_of(struct cs_arena *arena, const struct cs_design_cases *design);

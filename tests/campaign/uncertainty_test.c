@@ -130,6 +130,13 @@ Test(uncertainty, simulations_confirm_cases_of_overlapping_failures)
     confirm(scenario);
 }
 
+Test(uncertainty, simulations_confirm_cases_with_takeovers_that_fail)
+{
+    const struct cs_scenario *scenario = cs_test_years(arena, "failover-pair", NULL, 0);
+    ((struct cs_design *)scenario->design)->takeover_failure_ppm = 1000000;
+    confirm(scenario);
+}
+
 static struct cs_hazard observed(bool has_default, int64_t failures, double years)
 {
     /* The 5th and 95th percentile of a gamma distribution of shape 2 are 0.35536 and 4.74386. */
@@ -156,5 +163,6 @@ Test(uncertainty, experience_updates_a_rate_as_calculated_by_hand)
 {
     expect_years(observed(true, 2, 30), 40.0 / 4, 80 / 15.507, 80 / 2.7326);
     expect_years(observed(true, 0, 12), 22.0 / 2, 44 / 9.4877, 44 / 0.71072);
+    expect_years(observed(true, 10, 5), 7.5 / 10.5, 15 / 32.671, 15 / 11.591); /* it is refuted */
     expect_years(observed(false, 1, 30), 30.0 / 1.5, 60 / 7.8147, 60 / 0.35185);
 }

@@ -34,6 +34,38 @@ Test(uncertain, experience_moves_a_rate_and_narrows_its_range)
            0, "[\"measured\",true,true]");
 }
 
+Test(uncertain, experience_with_servers_counts_for_recording_servers)
+{
+    expect(DESIGN
+           "for own in ComputerHardware.Doubt=2 ComputerHardware.Every=7y; do " CAMPAIGN
+           "--set 'Failures.ServerHardware.Observed=10 in 30 years' --set Failures.$own --json; "
+           "done | jq -sc 'map(.failures[] | select(.name == \"ComputerHardware of REC1\") | "
+           ".provenance)'",
+           0, "[\"measured\",\"given\"]");
+}
+
+Test(uncertain, the_input_to_measure_has_the_name_that_works_in_every_architecture)
+{
+    expect("@ init design s.json --template xprotect --nodes S >o; @ campaign s.json --years 200 "
+           "--details --width 900",
+           0, "MTTR of server hardware failure");
+}
+
+Test(uncertain, the_rate_of_one_array_for_a_mirror_gets_a_warning)
+{
+    expect("@ init design m.json --mirror >o; for t in 2y 200y; do @ check m.json --set "
+           "Failures.StorageFailure.Every=$t 2>&1 | grep -c 'use \"ArrayFailure\"'; done | xargs",
+           0, "1 0");
+}
+
+Test(uncertain, a_result_with_the_rarest_rates_is_replaced_by_the_next)
+{
+    expect(
+        "@ init design m.json --mirror >o; for i in 1 2; do @ campaign m.json --years 10 --quiet "
+        "--report r.json || exit; done",
+        0, "");
+}
+
 Test(uncertain, impossible_experience_is_refused)
 {
     expect(DESIGN CAMPAIGN OBSERVED "-2 in 30 years' 2>&1", 2, "such as \"2 in 30 years\"");

@@ -322,7 +322,7 @@ void cs_find_chances(const struct cs_document *words, struct cs_comparison_summa
     const struct cs_sizing_service **services = CS_NEW_ARRAY(
         words->arena, const struct cs_sizing_service *, count);
     size_t *wins = CS_NEW_ARRAY(words->arena, size_t, count);
-    struct cs_open_question reversed = {0};
+    struct cs_case_question reversed = {0};
     size_t rival = best == 0 ? pair->rival : 0;
     for (size_t design = 0; design < count; design++) {
         services[design] = cs_sizing_find(pair->comparison->designs[design],

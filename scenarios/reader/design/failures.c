@@ -3,6 +3,7 @@
 
 #include "models/actions/hazards.h"
 #include "models/actions/ranges.h"
+#include "models/actions/wholes.h"
 #include "scenarios/reader/dates.h"
 #include "scenarios/reader/design/observed.h"
 #include "scenarios/reader/numbers.h"
@@ -26,6 +27,7 @@ struct given {
     bool is_replaced;                      /* by a process of the design's own */
     const cJSON *entries[MEMBERS];         /* whose values it has; NULL: its default */
     enum cs_hazard_match matches[MEMBERS]; /* of those entries */
+    const cJSON *experience; /* of a computer that isn't central: the entry for all servers */
 };
 
 /* The failure processes while they are read. */
@@ -260,18 +262,24 @@ static void observe(struct failures *f, const cJSON *item, struct cs_hazard *haz
     }
 }
 
-/* Up to version 1.2, `init` wrote default times into the design. Nobody has given those. */
-static bool repeats_default(enum member member, const struct cs_hazard *said,
-                            const struct cs_hazard *usual)
+/* Whether the entry only writes down the assumed default. */
+static bool is_default(enum member member, const struct cs_hazard *said,
+                       const struct cs_hazard *usual)
 {
-    static const char ours[] = "our estimate: ";
     const struct cs_duration *time = member == EVERY ? &said->every : &said->repair;
     const struct cs_dist *dist = member == EVERY ? &usual->every.dist : &usual->repair.dist;
     const struct cs_between *range = member == EVERY ? &said->every_between : &said->repair_between;
     return (member == EVERY || member == REPAIR) && time->provenance == CS_PROV_ASSUMED &&
-           range->to == 0 && strncmp(time->source, ours, strlen(ours)) == 0 &&
-           time->dist.family == dist->family && time->dist.a == dist->a &&
+           range->to == 0 && time->dist.family == dist->family && time->dist.a == dist->a &&
            time->dist.b == dist->b && time->dist.c == dist->c;
+}
+
+/* Up to version 1.2, `init` wrote default times into the design. Nobody has given those. */
+static bool is_from_init(enum member member, const struct cs_hazard *said)
+{
+    static const char ours[] = "our estimate: ";
+    return strncmp((member == EVERY ? &said->every : &said->repair)->source, ours, strlen(ours)) ==
+           0;
 }
 
 /* Gives a default process the values of an entry, unless it has those of a more specific one. */
@@ -285,11 +293,16 @@ static void apply(struct failures *f, const cJSON *item, const struct cs_hazard 
         hazard->entry = cs_keep(f->reader, item->string);
     }
     for (enum member i = 0; i < (hazard->n_repairs > 0 ? MEMBERS : REPAIR); i++) {
-        if (cs_json_member(item, members[i]) != NULL && match >= given->matches[i] &&
-            !repeats_default(i, said, &f->defaults[place])) {
+        if (cs_json_member(item, members[i]) == NULL || match < given->matches[i]) {
+            continue;
+        }
+        const bool is_usual = is_default(i, said, &f->defaults[place]);
+        if (!is_usual || !is_from_init(i, said)) {
             given->entries[i] = item;
             given->matches[i] = match;
-            take(i, said, hazard);
+            take(i,
+                 is_usual && !f->defaults[place].never && !said->never ? &f->defaults[place] : said,
+                 hazard);
         }
     }
 }
@@ -325,6 +338,9 @@ static void read_default(struct failures *f, const cJSON *item, struct cs_hazard
             apply(f, item, &said, i, match);
             strikes = strikes || !f->hazards[i].never || !f->defaults[i].never;
             any = any || f->defaults[i].kind == name.kind || cs_hazard_kinds[name.kind].never;
+        } else if (name.kind == CS_HZ_SERVER_HARDWARE && name.part == NULL &&
+                   f->defaults[i].kind == CS_HZ_COMPUTER_HARDWARE) {
+            f->given[i].experience = item;
         }
     }
     if (any && !strikes && cs_json_member(item, "Every") == NULL &&
@@ -605,6 +621,35 @@ static void warn_of_unused(struct failures *f, const cJSON *all)
     }
 }
 
+/* The failure of a whole with redundant parts is that of all of them at once. A rate that is far
+ * above the default was probably meant for one part. */
+static void warn_of_common_cause(struct failures *f)
+{
+    for (int i = 0; i < f->n_defaults; i++) {
+        const struct given *given = &f->given[i];
+        const cJSON *item = given->entries[given->entries[EVERY] != NULL ? EVERY : OBSERVED];
+        const struct cs_hazard *whole = &f->defaults[i];
+        if (item == NULL || !whole->is_common_cause || f->hazards[i].never ||
+            CS_COMMON_CAUSE_RARER * cs_dist_mean(&f->hazards[i].every.dist) > whole->every.dist.a) {
+            continue;
+        }
+        for (const struct cs_hazard *part = f->defaults; part < f->defaults + f->n_defaults;
+             part++) {
+            struct cs_whole wholes[CS_WHOLES_MOST];
+            if (cs_wholes_of(f->reader->arena, f->steps.design, part, wholes) > 0 &&
+                strcmp(wholes[0].name, whole->name) == 0 &&
+                f->given[part - f->defaults].entries[EVERY] == NULL) {
+                cs_warn(f->reader, item,
+                        "In this design, %s stops all redundant parts at once. If the rate is that "
+                        "of one part, use %s.",
+                        cs_quoted(f->reader, item->string),
+                        cs_quoted(f->reader, cs_hazard_kinds[part->kind].name));
+                return;
+            }
+        }
+    }
+}
+
 /* "Defaults": false leaves only those that are named. */
 static void leave_out(struct failures *f, bool keeps_defaults)
 {
@@ -671,11 +716,13 @@ void cs_design_read_failures(struct cs_reader *reader, const cJSON *root, struct
         const bool is_off = f.hazards[i].never && (given->entries[EVERY] != NULL ||
                                                    !cs_hazard_kinds[f.hazards[i].kind].never);
         if (!is_off && given->matches[OBSERVED] >= given->matches[EVERY]) {
-            observe(&f, given->entries[OBSERVED], &f.hazards[i]);
+            const bool has_own = given->entries[OBSERVED] != NULL || given->entries[EVERY] != NULL;
+            observe(&f, has_own ? given->entries[OBSERVED] : given->experience, &f.hazards[i]);
         }
     }
     if (design != NULL) {
         warn_of_unused(&f, all);
+        warn_of_common_cause(&f);
     }
     const cJSON *defaults = cs_json_member(all, "Defaults");
     bool wanted = true;

@@ -40,7 +40,7 @@ static const char *after_in(const char *at)
     return NULL;
 }
 
-/* In years; 0: it is no unit. "server-years" and "server years" are years. */
+/* In years; 0: it is no unit. "server-years", "server years" and nothing are years. */
 static double unit_of(const char *at)
 {
     const char *last = at + strlen(at);
@@ -48,6 +48,7 @@ static double unit_of(const char *at)
         last--;
     }
     return strpbrk(at, "0123456789,") != NULL ? 0.0
+           : *after_blanks(at) == '\0'        ? 1.0
            : cs_same_name(last, "y") || cs_same_name(last, "year") || cs_same_name(last, "years")
                ? 1.0
            : cs_same_name(last, "month") || cs_same_name(last, "months") ? 1.0 / 12.0
