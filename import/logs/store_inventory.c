@@ -190,7 +190,8 @@ static cs_time logged_detection(const struct cs_log_store *store)
     const cs_time least = 3 * CS_SECOND, most = 2 * CS_MINUTE; /* of any threshold */
     const struct cs_log_line *warning = NULL;
     cs_time longest = 0;
-    for (const struct cs_log_line *it = store->lines; it < store->lines + store->n_lines; it++) {
+    for (size_t i = 0; i < store->n_lines; i++) {
+        const struct cs_log_line *it = &store->lines[i];
         const enum cs_message_type type = it->message->type;
         if (type == CS_MESSAGE_HEARTBEATS_MISSED && it->message->value > 0 &&
             it->message->value < 100) {

@@ -4,6 +4,14 @@ import { withPlaces } from '../design/edits/places';
 import { put } from '../design/edits/values';
 import { type Design, type Json, listOf, objectOf, textOf } from '../state/scenario';
 
+/** Up to version 1.2, the nodes of all sites had the name server of the first site. */
+export function withOneNameServer(design: Design): Design {
+    const text = JSON.stringify(design, (key, value: unknown) =>
+        key === 'PrimaryDNS' ? '192.168.10.2' : value,
+    );
+    return JSON.parse(text) as Design;
+}
+
 const SERVICES = ['Management Server', 'Event Server', 'Log Server', 'Data Collector'];
 const TIMES = {
     SystemCrash: [730, ''],

@@ -13,6 +13,7 @@ import {
     asOfVersion10,
     asOfVersion11,
     withListedFailures,
+    withOneNameServer,
     withPlaceholder,
     withSubnetsOnly,
 } from './earlier';
@@ -58,7 +59,8 @@ async function templateOf(program: Program, options: Options, base: Base) {
 /** The template, and what it was in earlier versions. */
 function formsOf(template: Json): readonly Json[] {
     const scenario = template as unknown as Scenario;
-    return [scenario.design, ...withListedFailures(scenario.design)]
+    return [scenario.design, withOneNameServer(scenario.design)]
+        .flatMap((design) => [design, ...withListedFailures(design)])
         .flatMap((design) => {
             const earlier = withPlaceholder(design);
             const ofVersion11 = asOfVersion11(earlier);

@@ -58,9 +58,9 @@ function downtimeOfWays(sample, expect) {
     for (const way of waysOf(sample)) {
         const campaign = repeated(sample, way.campaign);
         const own = /** @type {Json[]} */ (campaign.services).filter(({ id }) => subjectOf(id) === 'Log in');
-        const mean = own.reduce((sum, service) => sum + service.downtimeYear_us.value, 0) / own.length;
-        expect(Math.abs(mean - way.downtimeYear_us) <= mean / 1000,
-            `${way.id} has ${time(way.downtimeYear_us)}, its campaign ${time(mean)}`,
+        const most = Math.max(...own.map(service => service.downtimeYear_us.value)); // of the control rooms
+        expect(Math.abs(most - way.downtimeYear_us) <= most / 1000,
+            `${way.id} has ${time(way.downtimeYear_us)}, its campaign ${time(most)}`,
             compared(sample), campaign);
     }
 }
@@ -178,7 +178,8 @@ function assessHasTheSameAnswer(sample, expect) {
     }
     const other = assessment.architecture;
     if (!present.notes) { // else it does without optional parts of the plan
-        same('changes', present.improvements.map((/** @type {Json} */ { id }) => id), assessment.after.changes);
+        const ids = present.improvements.map((/** @type {Json} */ { id }) => id);
+        same('changes', ids, assessment.after.changes);
     }
     if (other) {
         const way = ways.find((/** @type {Json} */ { id }) => id === other.id);
