@@ -235,7 +235,6 @@ struct cs_sizing {
     const char *file;
     const char *design;  /* its title */
     const char *command; /* that repeats the campaign */
-    const char *details; /* the command that prints the whole result; NULL: nobody knows it */
     uint64_t seed;
     uint64_t replications;
     cs_time replication_us; /* how long each simulates, without the warm-up */

@@ -287,7 +287,6 @@ static int command(const struct cs_args *args)
     status = status_of(comparison, compared.interrupted, compared.agree);
     for (size_t i = 0; i < comparison->n_designs; i++) {
         compared.designs[i]->command = cs_years_command(args, args->arena);
-        compared.designs[i]->details = cs_command_with(args, args->arena, "--details");
     }
     status = cs_worse(status, status_of_targets(args, comparison));
     if (cs_args_has(args, "json")) {

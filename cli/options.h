@@ -45,7 +45,7 @@
     }
 #define CS_SHORT_OPTION                                                                            \
     {                                                                                              \
-        "short", NULL, "short report: the summary, without the appendix"                           \
+        "short", NULL, "shorter report: only the summary"                                          \
     }
 
 /* How much of a run is printed: `run` and `judge`. */

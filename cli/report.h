@@ -35,7 +35,7 @@ struct cs_report_wish {
         {"conclusion", "TEXT", "your conclusion"},                                                 \
         {"sections", "TITLES", "show only these sections, such as \"Design,Timeline\""},           \
         {"without", "TITLES", "omit these sections"},                                              \
-        {"full", NULL, "add the appendix for specialists"},                                        \
+        {"full", NULL, "add the appendix; to an assessment, also the test plan"},                  \
         {"word-template", "FILE", "take styles, header and footer from this .docx file"},          \
         {"cover", "FILE", "JSON file with these settings (options override it)"},                  \
         {"paper", "SIZE", "paper size: a4 or letter (default: a4)"},                               \

@@ -61,8 +61,6 @@ struct cs_report_options cs_report_options_of(const struct cs_args *args)
     for (size_t i = 0; i < CS_LEN(parts); i++) {
         options.parts |= cs_args_has(args, parts[i].option) ? (unsigned)parts[i].part : 0;
     }
-    bool from_stdin = args->n_operands > 0 && strcmp(args->operands[0], "-") == 0;
-    options.more = from_stdin ? NULL : cs_command_with(args, args->arena, "--details");
     return options;
 }
 

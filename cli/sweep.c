@@ -201,7 +201,6 @@ static int run_step(const struct cs_args *args, struct cs_years *years, struct c
     struct cs_sizing *sizing = cs_years_result(years, &agree);
     if (sizing != NULL) {
         sizing->command = cs_years_command(args, args->arena);
-        sizing->details = cs_command_with(args, args->arena, "--details");
         step->sizing = sizing;
     }
     return cs_worse(status, cs_status_of_years(sizing, years->interrupted, agree));

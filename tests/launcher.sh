@@ -56,10 +56,10 @@ done
 
 # The commands that it prints can be repeated as they are.
 for start in ./clustersim "$PWD/clustersim"; do
-    "$start" run scenarios/nodes/node-restart.json --runs 1 | grep -qF "  $start run scenarios/nodes/node-restart.json" ||
+    "$start" check scenarios/designs/xprotect.json | grep -qF "  $start check scenarios/designs/xprotect.json" ||
         fail "started as $start, it prints another command"
 done
-PATH=$PWD:$PATH clustersim run scenarios/nodes/node-restart.json --runs 1 | grep -q '^  clustersim run' ||
+PATH=$PWD:$PATH clustersim check scenarios/designs/xprotect.json | grep -q '^  clustersim check' ||
     fail "started as clustersim, it prints another command"
 
 # The program's exit status comes through.

@@ -230,6 +230,8 @@ static struct cs_assessment_report report_to_send(const struct cs_assess_order *
     sent.command = cs_command_without_folders(arena, report->command);
     sent.saved = cs_file_name(report->saved);
     sent.plan = plan_to_send(arena, plan);
+    sent.is_plan_wanted = cs_args_has(order->args, "test-plan-for") &&
+                          order->test_plans.n_files == 0;
     sent.scenarios = order->sent_runs;
     return sent;
 }

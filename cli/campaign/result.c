@@ -104,7 +104,6 @@ int cs_years_report(const struct cs_args *args, const struct cs_args *asked,
     }
     status = cs_worse(status, cs_require_status(args, sizing, NULL));
     sizing->command = cs_years_command(asked, args->arena);
-    sizing->details = cs_command_with(args, args->arena, "--details");
     status = cs_worse(status, write_worst(args, years, sizing));
     const struct cs_advice_list *advice = NULL;
     if (!years->interrupted && !years->is_foreign && cs_source_is_regular(source) &&

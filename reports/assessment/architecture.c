@@ -36,57 +36,47 @@ static const char *say_headline(const struct cs_document *words,
                    {"other", say_total(words, &other->present_price)});
 }
 
-/* What it takes, and what to know. */
-static const char *say_sentence(const struct cs_document *words,
-                                const struct cs_assessment *assessment)
+struct cs_alternative cs_other_architecture_row(const struct cs_assessment_summary *summary)
 {
-    const struct cs_other_architecture *other = assessment->architecture;
-    const struct cs_way *way = &other->way;
+    const struct cs_document *words = summary->words;
+    const struct cs_other_architecture *other = summary->assessment->architecture;
+    return (struct cs_alternative){
+        CS_SAID(words, CS_T_WAYS_OTHER_INSTEAD,
+                {"name", cs_doc_sentence(words, cs_say_way(words, &other->way))}),
+        cs_say_met(summary, other->way.standings),
+        CS_SAID(words, CS_T_WAYS_OTHER_AGAINST, {"price", say_total(words, &other->way.price)},
+                {"other", say_total(words, &other->present_price)})};
+}
+
+static const char *say_risks(const struct cs_document *words,
+                             const struct cs_assessment *assessment)
+{
+    const struct cs_way *way = &assessment->architecture->way;
+    const char *text = cs_say_way_risks(words, way, assessment->subjects, assessment->goals,
+                                        assessment->n_goals);
+    text = cs_join(words, text, " ", way->notes);
+    text = cs_join(words, text, " ",
+                   way->type->is_documented ? NULL : cs_doc_fixed(words, way->type->source));
+    return cs_join(words, text, " ", cs_say_way_chances(words, way, assessment->n_goals));
+}
+
+const char *cs_say_other_risks(const struct cs_assessment_summary *summary)
+{
+    const struct cs_document *words = summary->words;
+    const char *title = cs_doc_fixed(words, summary->assessment->architecture->way.type->title);
+    const char *risks = say_risks(words, summary->assessment);
+    return risks == NULL ? NULL
+                         : CS_SAID(words, CS_T_WAYS_TITLED, {"name", title}, {"value", risks});
+}
+
+static const char *say_needs(const struct cs_document *words, const struct cs_way *way)
+{
     const char *purchases = cs_say_upgrades(words, way->purchases, way->n_purchases, ", ");
     const char *changes = cs_say_upgrades(words, way->improvements, way->n_improvements, "; ");
-    const char *const sentences[] = {
-        purchases == NULL ? NULL : CS_SAID(words, CS_T_WAYS_OTHER_NEEDS, {"list", purchases}),
-        changes == NULL ? NULL : CS_SAID(words, CS_T_WAYS_OTHER_CHANGES, {"list", changes}),
-        cs_say_way_risks(words, way, assessment->subjects, assessment->goals, assessment->n_goals),
-        way->notes,
-        way->type->is_documented ? NULL : cs_doc_fixed(words, way->type->source),
-        cs_say_way_chances(words, way, assessment->n_goals)};
-    const char *text = NULL;
-    for (size_t i = 0; i < CS_LEN(sentences); i++) {
-        text = cs_join(words, text, " ", sentences[i]);
-    }
-    return text;
-}
-
-void cs_assessment_name_architecture(const struct cs_assessment_layout *layout)
-{
-    const struct cs_assessment *assessment = layout->summary->assessment;
-    if (assessment->architecture != NULL) {
-        cs_doc_text(layout->document, CS_INK_BOLD, say_headline(layout->document, assessment));
-    }
-}
-
-void cs_assessment_outline_architecture(const struct cs_assessment_layout *layout)
-{
-    struct cs_document *document = layout->document;
-    const struct cs_other_architecture *other = layout->summary->assessment->architecture;
-    const char *file = layout->summary->report->saved_architecture;
-    if (other == NULL) {
-        size_t tried = layout->summary->assessment->n_architectures;
-        cs_tell_optional(document, CS_INK_PLAIN,
-                         tried == 0 ? NULL
-                                    : CS_SAID(document, CS_T_WAYS_OTHER_NONE,
-                                              {"count", cs_doc_number(document, tried)}));
-        return;
-    }
-    const char *text = say_sentence(document, layout->summary->assessment);
-    if (layout->is_terminal) {
-        text = cs_join(document, text, " ",
-                       file == NULL ? cs_doc_fixed(document, CS_T_WAYS_OTHER_SAVE)
-                                    : CS_SAID(document, CS_T_WAYS_OTHER_SAVED, {"file", file}));
-    }
-    cs_doc_text(document, CS_INK_PLAIN,
-                cs_join(document, text, " ", cs_doc_fixed(document, CS_T_WAYS_OTHER_REST)));
+    return cs_join(
+        words,
+        purchases == NULL ? NULL : CS_SAID(words, CS_T_WAYS_OTHER_NEEDS, {"list", purchases}), " ",
+        changes == NULL ? NULL : CS_SAID(words, CS_T_WAYS_OTHER_CHANGES, {"list", changes}));
 }
 
 void cs_assessment_add_architecture(const struct cs_assessment_layout *layout)
@@ -103,7 +93,9 @@ void cs_assessment_add_architecture(const struct cs_assessment_layout *layout)
         {cs_doc_fixed(document, CS_T_WAYS_OTHER_PRESENT), CS_ALIGN_START, 1},
         {cs_doc_fixed(document, way->type->title), CS_ALIGN_START, 1}};
     cs_doc_section(document, "architecture", CS_T_WAYS_OTHER);
-    cs_doc_text(document, CS_INK_PLAIN, cs_say_way_description(document, way));
+    cs_doc_text(
+        document, CS_INK_PLAIN,
+        cs_join(document, cs_say_way_description(document, way), " ", say_needs(document, way)));
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t g = 0; g < assessment->n_goals; g++) {
         const struct cs_goal *goal = &assessment->goals[g];
@@ -114,7 +106,9 @@ void cs_assessment_add_architecture(const struct cs_assessment_layout *layout)
     cs_tell_cell(document, cs_doc_fixed(document, CS_T_ASSESS_COST));
     cs_tell_cell(document, say_total(document, &assessment->architecture->present_price));
     cs_tell_cell(document, say_total(document, &way->price));
-    cs_tell_way_diagram(document, way);
+    if (cs_has_appendix(document->cover)) {
+        cs_tell_way_diagram(document, way);
+    }
 }
 
 void cs_assessment_architecture_json(struct cs_text *out,
@@ -127,7 +121,9 @@ void cs_assessment_architecture_json(struct cs_text *out,
         cs_way_json(out, &other->way, assessment->subjects, assessment->goals, assessment->n_goals);
         cs_json_text(out, "reason", reasons[other->reason].id);
         cs_json_text(out, "headline", say_headline(summary->words, assessment));
-        cs_json_text(out, "sentence", say_sentence(summary->words, assessment));
+        cs_json_text(out, "sentence",
+                     cs_join(summary->words, say_needs(summary->words, &other->way), " ",
+                             say_risks(summary->words, assessment)));
         const struct cs_sizing_guess *measure = other->way.chances.measure;
         cs_json_text(out, "measure",
                      measure == NULL ? NULL : cs_say_guess(summary->words, measure));

@@ -61,7 +61,7 @@ static void add_confirmation(const struct cs_assessment_layout *layout)
 
 /* ---- Plausible cases ---- */
 
-static void add_doubts(const struct cs_assessment_layout *layout)
+void cs_assessment_add_doubts(const struct cs_assessment_layout *layout)
 {
     struct cs_document *document = layout->document;
     size_t count = 0;
@@ -204,9 +204,11 @@ void cs_assessment_add_assumptions(const struct cs_assessment_layout *layout)
     cs_tell_optional(document, CS_INK_PLAIN, cs_assessment_takeovers(layout));
     cs_tell_left_out(document, sizings, 1);
     if (layout->summary->robustness != NULL) {
-        add_doubts(layout);
+        cs_assessment_add_doubts(layout);
     }
-    add_confirmation(layout);
+    if (layout->is_terminal || cs_has_appendix(document->cover)) {
+        add_confirmation(layout);
+    }
     if (command != NULL) {
         cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_ASSESS_REPEAT));
         cs_doc_command(document, layout->is_terminal

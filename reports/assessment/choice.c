@@ -54,14 +54,15 @@ static const char *say_choice(const struct cs_assessment_summary *summary)
     if (assessment->verdict == CS_ASSESS_REACHABLE) {
         why = assessment->by_price ? say_by_price(summary)
                                    : cs_doc_fixed(words, CS_T_ASSESS_BY_COUNT);
-        why = assessment->architecture == NULL
-                  ? why
-                  : CS_SAID(words, CS_T_WAYS_OTHER_APART, {"text", why});
     }
     if (assessment->verdict == CS_ASSESS_OUT_OF_REACH &&
         assessment->unlimited.combination == NULL) {
         why = cs_doc_fixed(words, assessment->n_steps > 0 ? CS_T_ASSESS_ALL_THAT_HELP
                                                           : CS_T_ASSESS_NO_HELP);
+    }
+    if (assessment->architecture == NULL && assessment->n_architectures > 0) {
+        why = cs_join(words, why, " ",
+                      cs_say_counted(words, assessment->n_architectures, CS_T_WAYS_OTHER_NONE));
     }
     why = cs_join(words, why, " ",
                   assessment->is_cut_short ? cs_doc_fixed(words, CS_T_ASSESS_CUT_SHORT) : NULL);
@@ -127,7 +128,7 @@ static void select_others(struct cs_assessment_summary *summary)
     }
 }
 
-/* ---- The budget ---- */
+/* ---- Alternatives and the budget ---- */
 
 static const char *say_added(const struct cs_assessment_summary *summary,
                              const struct cs_combination *other)
@@ -164,65 +165,55 @@ static const char *say_dropped(const struct cs_assessment_summary *summary,
                                 {"numbers", cs_say_series(words, numbers, count, CS_T_ASSESS_AND)});
 }
 
-static const char *say_next(const struct cs_assessment_summary *summary)
+static void add_alternative(struct cs_assessment_summary *summary,
+                            const struct cs_combination *other)
 {
     const struct cs_document *words = summary->words;
-    const struct cs_assessment *assessment = summary->assessment;
-    const struct cs_combination *from = assessment->after.combination;
-    const struct cs_combination *next = assessment->next.combination;
-    const char *text = CS_SAID(words, CS_T_ASSESS_NEXT,
-                               {"price", cs_say_price(words, &next->price)});
-    const char *dropped = say_dropped(summary, next);
-    const char *added = say_added(summary, next);
-    if (dropped != NULL) {
-        text = cs_join(words, text, " ",
-                       CS_SAID(words, CS_T_ASSESS_NEXT_DROPS, {"numbers", dropped}));
+    const char *added = other == NULL ? NULL : say_added(summary, other);
+    const char *dropped = other == NULL ? NULL : say_dropped(summary, other);
+    if (added == NULL && dropped == NULL) {
+        return;
     }
-    if (added != NULL) {
-        text = cs_join(words, text, " ", CS_SAID(words, CS_T_ASSESS_NEXT_ADDS, {"names", added}));
-    }
-    for (size_t s = 0; s < assessment->n_subjects; s++) {
-        if (!assessment->next.is_same[s]) {
-            text = cs_join(
-                words, text, " ",
-                cs_doc_sentence(words,
-                                CS_SAID(words, CS_T_ASSESS_NEXT_LEAVES,
-                                        {"name", summary->subjects[s].in_text},
-                                        {"span", cs_say_downtime(words, &next->downtimes[s])},
-                                        {"before", cs_say_downtime(words, &from->downtimes[s])})));
+    const char *title = summary->assessment->n_steps == 0
+                            ? added
+                            : CS_SAID(words,
+                                      dropped == NULL ? CS_T_ASSESS_ALSO
+                                      : added == NULL ? CS_T_ASSESS_WITHOUT
+                                                      : CS_T_ASSESS_INSTEAD,
+                                      {"names", added}, {"numbers", dropped});
+    for (size_t i = 0; i < summary->n_alternatives; i++) {
+        if (strcmp(summary->alternatives[i].title, title) == 0) {
+            return;
         }
     }
-    text = cs_join(words, text, " ", cs_say_single_gains(summary, from, next));
-    return cs_join(words, text, " ",
-                   next->meets_all && assessment->n_untested == 0
-                       ? cs_doc_fixed(words, CS_T_ASSESS_NEXT_MEETS_ALL)
-                       : cs_say_now_met(summary, from, next));
+    summary->alternatives[summary->n_alternatives++] = (struct cs_alternative){
+        title, cs_say_met(summary, other->standings), cs_say_price(words, &other->price)};
+}
+
+/* Those that meet another target, those for more money, and another architecture. */
+static void select_alternatives(struct cs_assessment_summary *summary)
+{
+    const struct cs_assessment *assessment = summary->assessment;
+    summary->alternatives = CS_NEW_ARRAY(summary->words->arena, struct cs_alternative,
+                                         assessment->n_goals + 3);
+    for (size_t g = 0; assessment->instead != NULL && g < assessment->n_goals; g++) {
+        add_alternative(summary, assessment->instead[g]);
+    }
+    add_alternative(summary, assessment->next.combination);
+    add_alternative(summary, assessment->unlimited.combination);
+    if (assessment->architecture != NULL) {
+        summary->alternatives[summary->n_alternatives++] = cs_other_architecture_row(summary);
+    }
 }
 
 static const char *say_budget(const struct cs_assessment_summary *summary)
 {
     const struct cs_document *words = summary->words;
-    const struct cs_assessment *assessment = summary->assessment;
-    const struct cs_combination *next = assessment->next.combination;
-    const struct cs_combination *all = assessment->unlimited.combination;
-    const char *amount = cs_say_amount(words, assessment->budget);
-    if (all == NULL) {
-        return CS_SAID(words, CS_T_ASSESS_BUDGET_ENOUGH, {"budget", amount});
-    }
-    const char *text = CS_SAID(words, CS_T_ASSESS_BUDGET_BEST, {"budget", amount});
-    text = cs_join(words, text, " ", next == NULL ? NULL : say_next(summary));
-    if (all != next) {
-        size_t met = cs_count_goals(assessment, all, CS_TARGET_MET);
-        text = cs_join(words, text, " ",
-                       CS_SAID(words,
-                               met == cs_count_targets(assessment) ? CS_T_ASSESS_UNLIMITED_MEETS
-                               : met > 0                           ? CS_T_ASSESS_UNLIMITED_SOME
-                                                                   : CS_T_ASSESS_UNLIMITED_COSTS,
-                               {"price", cs_say_price(words, &all->price)},
-                               {"count", cs_doc_number(words, met)},
-                               {"total", cs_doc_number(words, cs_count_targets(assessment))}));
-    }
-    return cs_join(words, text, " ", say_unpriced(summary, CS_T_ASSESS_BUDGET_UNPRICED));
+    const char *amount = cs_say_amount(words, summary->assessment->budget);
+    return summary->assessment->unlimited.combination == NULL
+               ? CS_SAID(words, CS_T_ASSESS_BUDGET_ENOUGH, {"budget", amount})
+               : cs_join(words, CS_SAID(words, CS_T_ASSESS_BUDGET_BEST, {"budget", amount}), " ",
+                         say_unpriced(summary, CS_T_ASSESS_BUDGET_UNPRICED));
 }
 
 void cs_select_choice(struct cs_assessment_summary *summary)
@@ -231,4 +222,5 @@ void cs_select_choice(struct cs_assessment_summary *summary)
                               summary->assessment->unused_prices);
     summary->budget = summary->assessment->budget == NULL ? NULL : say_budget(summary);
     select_others(summary);
+    select_alternatives(summary);
 }

@@ -30,7 +30,8 @@ static const char *say_chances(const struct cs_assessment_summary *summary)
     for (size_t g = 0; g < assessment->n_goals; g++) {
         const struct cs_goal *goal = &assessment->goals[g];
         const double chance = assessment->after.chances.each[g];
-        if (goal->kind == CS_GOAL_AVAILABILITY || cs_is_open(chance)) {
+        if (cs_is_open(chance) || (goal->kind == CS_GOAL_AVAILABILITY &&
+                                   assessment->after.chances.all >= CS_NEARLY_ALL)) {
             cs_short_list_add(words, &list,
                               CS_SAID(words, CS_T_ASSESS_CHANCE_OF,
                                       {"name", summary->subjects[goal->subject].in_text},

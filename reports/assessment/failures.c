@@ -166,17 +166,6 @@ static void add_table(const struct cs_assessment_layout *layout)
     (void)cs_doc_drop_if_empty(document);
 }
 
-static const char *say_count(const struct cs_assessment_layout *layout, int side)
-{
-    const struct cs_weak_points *points = layout->summary->designs[side]->points;
-    const struct cs_document *words = layout->document;
-    return CS_SAID(words,
-                   side == CS_BEFORE ? CS_T_ASSESS_FAILURES_MISS : CS_T_ASSESS_FAILURES_MISS_AFTER,
-                   {"count", cs_doc_number(words, points->n_missed)},
-                   {"total", cs_doc_number(words, points->simulated.failures +
-                                                      points->simulated.represented)});
-}
-
 /* The analysis of weak points doesn't judge them. */
 static void add_data_loss(const struct cs_assessment_layout *layout)
 {
@@ -195,10 +184,8 @@ void cs_assessment_add_failures(const struct cs_assessment_layout *layout)
     struct cs_document *document = layout->document;
     cs_doc_section(document, "failures", CS_T_ASSESS_FAILURES);
     size_t start = document->count;
+    cs_assessment_add_types(layout);
     if (layout->summary->assessment->before.points->n_targets > 0) {
-        cs_doc_text(document, CS_INK_PLAIN,
-                    cs_join(document, say_count(layout, CS_BEFORE), " ",
-                            cs_assessment_sides(layout) > 1 ? say_count(layout, CS_AFTER) : NULL));
         add_table(layout);
     }
     add_data_loss(layout);

@@ -105,7 +105,7 @@ static struct cs_goal_row row_of(const struct cs_assessment_summary *summary, si
     struct cs_goal_row row = {.goal = goal,
                               .name = subject->name,
                               .in_text = subject->in_text,
-                              .target = is_yearly ? CS_SAID(words, CS_T_FRONT_ALLOWS,
+                              .target = is_yearly ? CS_SAID(words, CS_T_ASSESS_ALLOWS,
                                                             {"share", goal->text},
                                                             {"span", subject->allowed})
                                                   : cs_say_goal(words, goal)};
@@ -122,7 +122,6 @@ static struct cs_goal_row row_of(const struct cs_assessment_summary *summary, si
         }
         bool is_uncertain = is_yearly && standing->result == CS_TARGET_MET &&
                             subject->services[side]->target.result == CS_TARGET_UNCERTAIN;
-        row.is_uncertain = row.is_uncertain || is_uncertain;
         row.results[side] =
             is_yearly
                 ? cs_say_result(words, is_uncertain ? CS_TARGET_UNCERTAIN : standing->result,

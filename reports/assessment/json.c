@@ -171,6 +171,23 @@ static void put_subject_rows(struct cs_text *out, const struct cs_assessment_sum
     cs_text_puts(out, "]");
 }
 
+/* What the page shows below the verdict. */
+static void put_blocks(struct cs_text *out, const struct cs_assessment_summary *summary)
+{
+    struct cs_document page = cs_draft(summary->words);
+    const struct cs_assessment_layout layout = {&page, summary, false};
+    cs_assessment_add_overview(&layout);
+    if (summary->assessment->n_steps > 0) {
+        cs_doc_section(&page, "proposal", CS_T_ASSESS_PROPOSED);
+        cs_assessment_add_steps(&layout);
+    }
+    cs_assessment_add_types(&layout);
+    if (summary->robustness != NULL) {
+        cs_assessment_add_doubts(&layout);
+    }
+    cs_document_json(out, &page);
+}
+
 static void put_summary(struct cs_text *out, const struct cs_assessment_summary *summary)
 {
     cs_json_begin(out, "summary", "{");
@@ -194,9 +211,7 @@ static void put_summary(struct cs_text *out, const struct cs_assessment_summary 
     put_causes(out, &summary->subjects[summary->focus]);
     cs_json_text(out, "remaining", summary->remaining);
     cs_json_text(out, "robustness", summary->robustness);
-    size_t n_ranges = 0;
-    const struct cs_range_row *ranges = cs_assessment_range_rows(summary, &n_ranges);
-    cs_ranges_json(out, summary->words, ranges, n_ranges);
+    put_blocks(out, summary);
     cs_json_text(out, "choice", summary->choice);
     cs_json_text(out, "excluded", summary->excluded);
     cs_json_text(out, "basis", summary->basis);

@@ -19,30 +19,28 @@ const char *cs_assessment_side(const struct cs_document *document, int side);
 /* 1 without steps, else 2. */
 int cs_assessment_sides(const struct cs_assessment_layout *layout);
 
-/* An empty line on a terminal; documents have margins. */
-void cs_assessment_gap(const struct cs_assessment_layout *layout);
-
-/* For how many subjects, from `first` on, a table has room. The others go into further tables. */
-enum { CS_SUBJECT_COLUMNS = 3 };
-size_t cs_assessment_columns(const struct cs_assessment_layout *layout, size_t first);
-
 /* ---- architecture.c ---- */
 
-/* Of a better architecture, if any: its verdict; what it takes, or that none was found; its
- * section. */
-void cs_assessment_name_architecture(const struct cs_assessment_layout *layout);
-void cs_assessment_outline_architecture(const struct cs_assessment_layout *layout);
+/* The section on a better architecture, if there is one. */
 void cs_assessment_add_architecture(const struct cs_assessment_layout *layout);
 
 /* The member "architecture", which may be null. */
 void cs_assessment_architecture_json(struct cs_text *out,
                                      const struct cs_assessment_summary *summary);
 
+/* ---- overview.c ---- */
+
+/* The verdict; and the rest of the first screen, which is also page one. */
+void cs_assessment_add_verdict(const struct cs_assessment_layout *layout);
+void cs_assessment_add_overview(const struct cs_assessment_layout *layout);
+
 /* ---- tables.c ---- */
 
-/* A terminal also gets the reason for each; a document has it with the proposed design. */
+/* The downtime after each step, and the purpose and drawbacks of each. */
 void cs_assessment_add_steps(const struct cs_assessment_layout *layout);
-void cs_assessment_add_goals(const struct cs_assessment_layout *layout, bool all);
+
+/* For each limit that covers several types of failure, a verdict for each type. */
+void cs_assessment_add_types(const struct cs_assessment_layout *layout);
 
 /* ---- Sections ---- */
 
@@ -51,6 +49,7 @@ void cs_assessment_add_failures(const struct cs_assessment_layout *layout);     
 void cs_assessment_add_weak_points(const struct cs_assessment_layout *layout);  /* weak_points.c */
 void cs_assessment_add_availability(const struct cs_assessment_layout *layout); /* availability.c */
 void cs_assessment_add_options(const struct cs_assessment_layout *layout);      /* options.c */
+void cs_assessment_add_doubts(const struct cs_assessment_layout *layout);       /* assumptions.c */
 void cs_assessment_add_assumptions(const struct cs_assessment_layout *layout);  /* assumptions.c */
 
 /* Sentences on the times of failover recording servers that are assumed; NULL: none is. */

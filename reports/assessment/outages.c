@@ -139,33 +139,28 @@ const char *cs_say_exception(const struct cs_document *words, const struct cs_go
                          {"failure", say_types(words, missed)}, {"met", say_types(words, met)});
 }
 
+const char *cs_say_missed_types(const struct cs_document *words, const struct cs_goal_row *row,
+                                int side)
+{
+    unsigned missed = 0;
+    for (const struct cs_type_row *it = row->types; it < row->types + row->n_types; it++) {
+        const bool is_missed = row->standings[side]->after[it->type].result == CS_TARGET_MISSED;
+        missed |= is_missed ? 1U << it->type : 0;
+    }
+    return missed == 0 ? NULL : say_types(words, missed);
+}
+
 const char *cs_say_missed_by(const struct cs_assessment_summary *summary,
                              const struct cs_goal_row *row, int side)
 {
     const struct cs_single_standing *all = &row->standings[side]->all;
     const struct cs_document *words = summary->words;
-    const struct cs_weak_words weak = weak_words(words);
-    bool is_one = all->n_missed_by == 1;
-    const char *failures = CS_SAID(
-        words,
-        is_one            ? CS_T_ASSESS_FAILURE_ONE
-        : all->misses > 0 ? CS_T_ASSESS_FAILURES_TOGETHER
-                          : CS_T_ASSESS_FAILURES_SUCH,
-        {"frequency", all->misses > 0 ? say_frequency(summary, row->goal, all->misses) : ""},
-        {"count", cs_doc_number(words, all->n_missed_by)},
-        {"title", row->standings[side]->missed_by[0]});
-    const char *extent = all->lasts || all->value <= row->goal->allowed
-                             ? row->values[side]
-                             : CS_SAID(
-                                   words, CS_T_ASSESS_MISSED_BY,
-                                   {"span", cs_weak_span(&weak, all->value - row->goal->allowed)});
-    bool is_later = side == CS_AFTER && summary->assessment->n_steps > 0;
+    const char *often = all->misses > 0 ? say_frequency(summary, row->goal, all->misses) : NULL;
     return cs_doc_sentence(
-        words,
-        CS_SAID(words, is_later ? CS_T_ASSESS_STILL_MISSED_OF : CS_T_ASSESS_MISSED_AFTER,
-                {"name", row->in_text}, {"target", cs_say_goal(words, row->goal)},
-                {"failures", failures},
-                {"extent", is_one ? with_frequency(summary, row->goal, extent, all) : extent}));
+        words, CS_SAID(words, often == NULL ? CS_T_ASSESS_MISSED_AFTER : CS_T_ASSESS_MISSED_OFTEN,
+                       {"name", row->in_text}, {"target", row->goal->text}, {"frequency", often},
+                       {"count", cs_doc_number(words, all->n_missed_by)},
+                       {"title", row->standings[side]->missed_by[0]}));
 }
 
 /* ---- Gains ---- */

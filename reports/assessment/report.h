@@ -21,6 +21,7 @@ struct cs_assessment_report {
     /* The reviews of `assessment->before` and `assessment->after`, as reports read them. */
     const struct cs_design_review *review, *review_after;
     const struct cs_acceptance_plan *plan;    /* for the design as it is; NULL: none was made */
+    bool is_plan_wanted;                      /* in a document, even one without an appendix */
     const struct cs_report *const *scenarios; /* runs of the user's choice */
     size_t n_scenarios;
 };

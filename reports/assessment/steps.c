@@ -50,6 +50,21 @@ static const char **say_losses(const struct cs_assessment_summary *summary,
     return losses;
 }
 
+const char *cs_say_met(const struct cs_assessment_summary *summary,
+                       const struct cs_goal_standing *standings)
+{
+    const struct cs_document *words = summary->words;
+    const struct cs_assessment *assessment = summary->assessment;
+    size_t met = 0;
+    for (size_t g = 0; g < assessment->n_goals; g++) {
+        met += standings[g].result == CS_TARGET_MET;
+    }
+    return assessment->n_goals == 0
+               ? ""
+               : CS_SAID(words, CS_T_ASSESS_SOME_OF, {"count", cs_doc_number(words, met)},
+                         {"total", cs_doc_number(words, cs_count_targets(assessment))});
+}
+
 /* `from` and `is_same` are NULL for the design as it is. */
 static struct cs_change_row row_of(const struct cs_assessment_summary *summary,
                                    const struct cs_combination *from,
@@ -58,7 +73,6 @@ static struct cs_change_row row_of(const struct cs_assessment_summary *summary,
     const struct cs_document *words = summary->words;
     const struct cs_assessment *assessment = summary->assessment;
     const struct cs_estimate *lead = &reached->downtimes[assessment->lead];
-    size_t met = cs_count_goals(assessment, reached, CS_TARGET_MET);
     const char **figures = CS_NEW_ARRAY(words->arena, const char *, assessment->n_subjects + 1);
     for (size_t s = 0; s < assessment->n_subjects; s++) {
         figures[s] = from != NULL && is_same[s] ? cs_doc_fixed(words, CS_T_ASSESS_SAME)
@@ -74,10 +88,8 @@ static struct cs_change_row row_of(const struct cs_assessment_summary *summary,
                     : say_gain(words, from->downtimes[assessment->lead].value, lead->value),
         .downtime = cs_say_downtime(words, lead),
         .cost = "",
-        .met = assessment->n_goals == 0
-                   ? ""
-                   : CS_SAID(words, CS_T_ASSESS_SOME_OF, {"count", cs_doc_number(words, met)},
-                             {"total", cs_doc_number(words, cs_count_targets(assessment))}),
+        .met = cs_say_met(summary, reached->standings),
+        .against = "",
         .reason = "",
         .effect = "",
         .meets_all = reached->meets_all};
@@ -97,18 +109,22 @@ static const char *say_title(const struct cs_document *words, const struct cs_up
     return title;
 }
 
-/* What the simulation shows; without a gain in downtime, what the catalogue says. */
-static const char *say_cause(const struct cs_document *words, const struct cs_upgrade_step *step,
-                             const char *number)
+/* What the simulation shows; without a gain in downtime, what the catalogue says. May be NULL. */
+static const char *say_against(const struct cs_document *words, const struct cs_upgrade_step *step)
 {
-    const struct cs_upgrade *upgrade = step->upgrades[0];
     const char **plurals = CS_NEW_ARRAY(words->arena, const char *, step->n_removes + 1);
     for (size_t i = 0; i < step->n_removes; i++) {
         plurals[i] = cs_plural_of(words->arena, step->removes[i]);
     }
-    const char *causes = step->n_removes > 0
-                             ? cs_say_series(words, plurals, step->n_removes, CS_T_ASSESS_AND)
-                             : upgrade->removes;
+    return step->n_removes > 0 ? cs_say_series(words, plurals, step->n_removes, CS_T_ASSESS_AND)
+                               : step->upgrades[0]->removes;
+}
+
+static const char *say_cause(const struct cs_document *words, const struct cs_upgrade_step *step,
+                             const char *number)
+{
+    const struct cs_upgrade *upgrade = step->upgrades[0];
+    const char *causes = say_against(words, step);
     const char *aim = causes == NULL
                           ? NULL
                           : CS_SAID(words,
@@ -122,16 +138,17 @@ static const char *say_cause(const struct cs_document *words, const struct cs_up
     return aim == NULL ? NULL : CS_SAID(words, CS_T_ASSESS_AIM, {"number", number}, {"aim", aim});
 }
 
-/* A sentence for each subject that the step gives more downtime; NULL: there is none. */
+/* A sentence for each subject that has more downtime in the second design; NULL: there is none. */
 static const char *say_harm(const struct cs_assessment_summary *summary,
-                            const struct cs_combination *from, const struct cs_upgrade_step *step)
+                            const struct cs_combination *from, const struct cs_combination *to,
+                            const bool *is_same)
 {
     const struct cs_document *words = summary->words;
     const char *text = NULL;
     for (size_t s = 0; s < summary->assessment->n_subjects; s++) {
         const struct cs_estimate *before = &from->downtimes[s];
-        const struct cs_estimate *after = &step->reached->downtimes[s];
-        if (!step->is_same[s] && cs_rough(after->value) > cs_rough(before->value)) {
+        const struct cs_estimate *after = &to->downtimes[s];
+        if (!is_same[s] && cs_rough(after->value) > cs_rough(before->value)) {
             text = cs_join(words, text, " ",
                            CS_SAID(words, CS_T_ASSESS_HARM, {"name", summary->subjects[s].in_text},
                                    {"span", cs_say_downtime(words, after)},
@@ -149,7 +166,7 @@ static const char *say_reason(const struct cs_assessment_summary *summary,
     const struct cs_document *words = summary->words;
     const char *flaw = step->upgrades[0]->flaw;
     const char *effects = cs_join(words, cs_say_single_gains(summary, from, step->reached), " ",
-                                  say_harm(summary, from, step));
+                                  say_harm(summary, from, step->reached, step->is_same));
     bool is_same = effects == NULL;
     for (size_t s = 0; s < summary->assessment->n_subjects; s++) {
         is_same = is_same && step->is_same[s];
@@ -171,8 +188,9 @@ static const char *say_target(const struct cs_assessment_summary *summary, size_
                    {"detail", cs_say_goal(summary->words, goal)});
 }
 
-const char *cs_say_now_met(const struct cs_assessment_summary *summary,
-                           const struct cs_combination *from, const struct cs_combination *to)
+/* Sentences on the targets that only the second design meets; NULL. */
+static const char *say_now_met(const struct cs_assessment_summary *summary,
+                               const struct cs_combination *from, const struct cs_combination *to)
 {
     const struct cs_document *words = summary->words;
     const char *text = NULL;
@@ -238,7 +256,7 @@ static struct cs_change_row step_row(const struct cs_assessment_summary *summary
     row.number = cs_doc_number(words, place + 1);
     const char *reason = cs_join(words, say_reason(summary, from, step, row.number), " ",
                                  say_progress(summary, place));
-    const char *effect = cs_say_now_met(summary, from, step->reached);
+    const char *effect = say_now_met(summary, from, step->reached);
     for (size_t i = 0; i < step->n_upgrades; i++) {
         const struct cs_upgrade *upgrade = step->upgrades[i];
         effect = cs_join(words, effect, " ",
@@ -246,6 +264,9 @@ static struct cs_change_row step_row(const struct cs_assessment_summary *summary
                                            : upgrade->drawback);
     }
 
+    const char *against = say_against(words, step);
+    against = against != NULL ? against : step->upgrades[0]->flaw;
+    row.against = against != NULL ? against : "";
     row.title = say_title(words, step);
     row.cost = cs_say_price(words, &step->price);
     row.reason = reason == NULL ? "" : reason;
@@ -271,6 +292,7 @@ void cs_select_steps(struct cs_assessment_summary *summary)
         summary->steps[i] = step_row(summary, i);
     }
     summary->total = row_of(summary, first, last, is_same);
+    summary->harm = say_harm(summary, first, last, is_same);
     summary->total.title = cs_doc_fixed(words, CS_T_ASSESS_AFTER);
     summary->total.cost = cs_say_price(words, &last->price);
 }

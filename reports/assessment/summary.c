@@ -53,10 +53,6 @@ static struct cs_subject_row subject_row(const struct cs_assessment_summary *sum
     }
     row.name = name_of(words, subject, &row);
     row.in_text = is_unique ? subject->short_name : row.name;
-    row.brief = is_unique && strcmp(row.name, subject->name) == 0
-                    ? CS_SAID(words, CS_T_ASSESS_EACH_OF, {"name", subject->short_name},
-                              {"count", cs_doc_number(words, subject->n_services)})
-                    : cs_doc_sentence(words, row.name);
     row.name = cs_doc_sentence(words, row.name);
     return row;
 }
@@ -134,19 +130,6 @@ struct cs_document *cs_assessment_document_new(struct cs_arena *arena, const str
     return document;
 }
 
-/* A design gets more years while one of its targets is undecided. */
-static const char *say_basis(const struct cs_assessment_summary *summary)
-{
-    const struct cs_document *words = summary->words;
-    const struct cs_sizing *before = summary->assessment->before.sizing;
-    double years = summary->assessment->after.sizing->years;
-    return cs_join(words, cs_say_basis(words, &before, 1), " ",
-                   years == before->years
-                       ? NULL
-                       : CS_SAID(words, CS_T_ASSESS_YEARS_AFTER,
-                                 {"years", cs_say_simulated_years(words->arena, years)}));
-}
-
 const struct cs_assessment_summary *
 cs_assessment_summary_make(struct cs_arena *arena, const struct cs_assessment_report *report)
 {
@@ -166,6 +149,6 @@ cs_assessment_summary_make(struct cs_arena *arena, const struct cs_assessment_re
     cs_select_choice(summary);
     cs_select_cautions(summary);
     summary->remaining = say_remaining(summary);
-    summary->basis = say_basis(summary);
+    summary->basis = cs_say_basis(words, &assessment->before.sizing, 1);
     return summary;
 }

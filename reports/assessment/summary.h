@@ -15,7 +15,6 @@ enum { CS_BEFORE, CS_AFTER, CS_BOTH };
 /* A service, or the same service of several servers. */
 struct cs_subject_row {
     const char *name, *in_text;  /* "Recording (each of 24 servers)", "Recording" */
-    const char *brief;           /* for a narrow column: "Recording (each of 24)" */
     const struct cs_goal *limit; /* its availability; NULL: it has no such target */
     const char *allowed;         /* by that, "53 min"; else "" */
     const struct cs_sizing_service *services[CS_BOTH];
@@ -36,7 +35,6 @@ struct cs_goal_row {
     const struct cs_goal_standing *standings[CS_BOTH];
     const char *values[CS_BOTH];  /* "4 h 27 min", "until repair" */
     const char *results[CS_BOTH]; /* "Missed: 4 h 27 min" */
-    bool is_uncertain;            /* it is met only if the assumed failure rates are about right */
     struct cs_type_row *types;    /* those that either design can have */
     size_t n_types;
 };
@@ -54,9 +52,15 @@ struct cs_change_row {
     const char **losses;         /* by subject: its largest loss; NULL unless `shows_losses` */
     const char *gain, *downtime; /* of the assessment's `lead` */
     const char *met;             /* "2 of 3" targets */
+    const char *against;         /* what it protects against: "service hangs" */
     const char *reason; /* sentences: the cause that it removes, and its gain for single failures */
     const char *effect; /* sentences: the targets that it meets, and its drawbacks */
     bool meets_all;
+};
+
+/* Another answer than the recommended one. */
+struct cs_alternative {
+    const char *title, *met, *cost;
 };
 
 /* A text that may be NULL says nothing then. */
@@ -75,13 +79,16 @@ struct cs_assessment_summary {
      * downtime, so tables show the losses. */
     bool shows_losses;
     struct cs_change_row start, total;
-    struct cs_change_row *steps;        /* `assessment->n_steps` of them */
+    struct cs_change_row *steps; /* `assessment->n_steps` of them */
+    const char *harm;            /* the downtime that all steps add; may be NULL */
+    struct cs_alternative *alternatives;
+    size_t n_alternatives;
     const char *choice;                 /* why these steps; may be NULL */
     const char *excluded;               /* the changes that the user has forbidden; may be NULL */
     const char *not_tried;              /* other remedies that took no part; may be NULL */
     const struct cs_not_tried *untried; /* all of those */
     size_t n_untried;
-    const char *budget; /* what more money would buy; may be NULL */
+    const char *budget; /* whether it limits the answer; may be NULL */
     size_t focus; /* the subject that is nearest to its limit with the changes, or beyond it */
     const char *remaining;  /* what keeps targets out of reach, or the causes; may be NULL */
     const char *robustness; /* may be NULL */
@@ -163,6 +170,10 @@ void cs_select_types(const struct cs_assessment_summary *summary, struct cs_goal
 const char *cs_say_exception(const struct cs_document *words, const struct cs_goal_row *row,
                              int side);
 
+/* "a storage or site failure": the types that miss the limit; NULL: none does. */
+const char *cs_say_missed_types(const struct cs_document *words, const struct cs_goal_row *row,
+                                int side);
+
 /* A sentence on the single failures that miss the target, by how much and how often; there must be
  * one. */
 const char *cs_say_missed_by(const struct cs_assessment_summary *summary,
@@ -180,14 +191,12 @@ const struct cs_combination *cs_step_reached(const struct cs_assessment *assessm
 /* Whether the step at this place does anything for a goal that isn't met before it. */
 bool cs_step_serves(const struct cs_assessment *assessment, size_t place, size_t goal);
 
-/* Sentences on the targets that only the second design meets, or is within the limit of; NULL. */
-const char *cs_say_now_met(const struct cs_assessment_summary *summary,
-                           const struct cs_combination *from, const struct cs_combination *to);
-
 /* Whether no step changes the subject's downtime by more than chance. */
 bool cs_stays_the_same(const struct cs_assessment *assessment, size_t subject);
 
-/* ---- choice.c ---- */
+/* "2 of 3": the targets that are met with these standings. */
+const char *cs_say_met(const struct cs_assessment_summary *summary,
+                       const struct cs_goal_standing *standings);
 
 /* ---- Each sets its members of the summary, and needs the goals ---- */
 
@@ -203,5 +212,9 @@ const struct cs_range_row *cs_assessment_range_rows(const struct cs_assessment_s
 
 /* architecture.c: that another one is worth a look; NULL: none is. */
 const char *cs_say_other_architecture(const struct cs_assessment_summary *summary);
+
+/* It as an alternative, and what to know before choosing it; there must be one. */
+struct cs_alternative cs_other_architecture_row(const struct cs_assessment_summary *summary);
+const char *cs_say_other_risks(const struct cs_assessment_summary *summary);
 
 #endif

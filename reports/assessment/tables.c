@@ -1,24 +1,7 @@
-/* The tables of the first screen and of page one: the changes, and the targets. */
-#include <string.h>
-
+/* The tables behind the overview: the effect of each step, and of each type of failure. */
 #include "reports/assessment/layout.h"
 
-/* A terminal breaks the title of a column at each blank, unless it is bound. */
-static const char *bound(const struct cs_assessment_layout *layout, const char *title,
-                         const char *from)
-{
-    const char *start = layout->is_terminal ? strstr(title, from) : NULL;
-    if (start == NULL) {
-        return title;
-    }
-    struct cs_text text = {0};
-    cs_text_add(&text, title, (size_t)(start - title));
-    for (const char *at = start; *at != '\0'; at++) {
-        cs_text_add(&text, *at == ' ' ? CS_BOUND_BLANK : at,
-                    *at == ' ' ? strlen(CS_BOUND_BLANK) : 1);
-    }
-    return cs_text_keep(layout->document->arena, &text);
-}
+enum { SUBJECT_COLUMNS = 3 }; /* further subjects go into further tables */
 
 const char *cs_assessment_side(const struct cs_document *document, int side)
 {
@@ -30,90 +13,63 @@ int cs_assessment_sides(const struct cs_assessment_layout *layout)
     return layout->summary->assessment->n_steps == 0 ? 1 : CS_BOTH;
 }
 
-void cs_assessment_gap(const struct cs_assessment_layout *layout)
-{
-    if (layout->is_terminal) {
-        cs_doc_gap(layout->document);
-    }
-}
-
-size_t cs_assessment_columns(const struct cs_assessment_layout *layout, size_t first)
-{
-    size_t most = layout->is_terminal ? CS_SUBJECT_COLUMNS - 1 : CS_SUBJECT_COLUMNS;
-    size_t left = layout->summary->assessment->n_subjects - first;
-    return left < most ? left : most;
-}
-
 /* ---- The changes ---- */
 
-static void add_row(const struct cs_assessment_layout *layout, const struct cs_change_row *row,
-                    size_t first, enum cs_ink ink)
+static void add_row(struct cs_document *document, const struct cs_change_row *row, size_t first,
+                    size_t count)
 {
-    cs_doc_add(layout->document, row->number, CS_INK_PLAIN, 0);
-    cs_doc_add(layout->document, row->title, ink, 0);
-    for (size_t i = 0; i < cs_assessment_columns(layout, first); i++) {
-        const char *figure = (row->losses != NULL ? row->losses : row->figures)[first + i];
-        cs_doc_add(layout->document, figure, figure[0] == '\0' ? CS_INK_PLAIN : ink, 0);
+    cs_tell_cell(document, row->number[0] == '\0' ? row->title
+                                                  : CS_SAID(document, CS_T_ASSESS_AFTER_STEP,
+                                                            {"number", row->number}));
+    for (size_t i = first; i < first + count; i++) {
+        cs_tell_cell(document, (row->losses != NULL ? row->losses : row->figures)[i]);
     }
-    cs_doc_add(layout->document, row->cost, row->cost[0] == '\0' ? CS_INK_PLAIN : ink, 0);
 }
 
-/* With a column for each subject from `first` on, as far as there is room. */
-static void add_step_table(const struct cs_assessment_layout *layout, size_t first)
+/* With a column for each of `count` subjects. */
+static void add_figures(const struct cs_assessment_layout *layout, size_t first, size_t count)
 {
     struct cs_document *document = layout->document;
     const struct cs_assessment_summary *summary = layout->summary;
-    size_t count = cs_assessment_columns(layout, first);
-    struct cs_column columns[CS_SUBJECT_COLUMNS + 3] = {
-        {"", CS_ALIGN_START, 0},
-        {cs_doc_fixed(document, !layout->is_terminal    ? CS_T_ASSESS_CHANGE
-                                : summary->shows_losses ? CS_T_ASSESS_CHANGE_LOSES
-                                                        : CS_T_ASSESS_CHANGE_LEAVES),
+    struct cs_column columns[SUBJECT_COLUMNS + 1] = {
+        {cs_doc_fixed(document,
+                      summary->shows_losses ? CS_T_ASSESS_STEPS_LOSE : CS_T_ASSESS_DOUBTS_ARE),
          CS_ALIGN_START, 1}};
-    struct cs_change_row allowed = {
-        .number = "",
-        .title = cs_doc_fixed(document, CS_T_WEAK_ALLOWED),
-        .cost = "",
-        .figures = CS_NEW_ARRAY(document->arena, const char *, first + count)};
-    bool has_limit = false;
     for (size_t i = 0; i < count; i++) {
-        const struct cs_subject_row *subject = &summary->subjects[first + i];
-        columns[2 + i] = (struct cs_column){layout->is_terminal ? bound(layout, subject->brief, "(")
-                                                                : subject->name,
-                                            CS_ALIGN_END, 0};
-        allowed.figures[first + i] = subject->allowed;
-        has_limit = has_limit || subject->limit != NULL;
+        columns[1 + i] = (struct cs_column){summary->subjects[first + i].name, CS_ALIGN_END, 1};
     }
-    columns[2 + count] = (struct cs_column){cs_doc_fixed(document, CS_T_ASSESS_COST), CS_ALIGN_END,
-                                            0};
-    cs_doc_table(document, NULL, columns, count + 3);
-    add_row(layout, &summary->start, first, CS_INK_PLAIN);
+    cs_doc_table(document, NULL, columns, count + 1);
+    add_row(document, &summary->start, first, count);
     for (size_t i = 0; i < summary->assessment->n_steps; i++) {
-        add_row(layout, &summary->steps[i], first, CS_INK_PLAIN);
+        add_row(document, &summary->steps[i], first, count);
     }
-    if (summary->assessment->n_steps > 1) {
-        add_row(layout, &summary->total, first, CS_INK_BOLD);
-    }
-    if (has_limit) {
-        add_row(layout, &allowed, first, CS_INK_FAINT);
-    }
+    cs_doc_gap(document);
 }
 
 void cs_assessment_add_steps(const struct cs_assessment_layout *layout)
 {
+    struct cs_document *document = layout->document;
     const struct cs_assessment_summary *summary = layout->summary;
-    for (size_t first = 0; first < summary->assessment->n_subjects;
-         first += cs_assessment_columns(layout, first)) {
-        add_step_table(layout, first);
-        cs_assessment_gap(layout);
+    const struct cs_column columns[] = {
+        {"", CS_ALIGN_START, 0},
+        {cs_doc_fixed(document, CS_T_ASSESS_CHANGE), CS_ALIGN_START, 2},
+        {cs_doc_fixed(document, CS_T_ASSESS_EFFECT), CS_ALIGN_START, 3}};
+    for (size_t first = 0; first < summary->assessment->n_subjects; first += SUBJECT_COLUMNS) {
+        const size_t left = summary->assessment->n_subjects - first;
+        add_figures(layout, first, left < SUBJECT_COLUMNS ? left : SUBJECT_COLUMNS);
     }
-    for (size_t i = 0; layout->is_terminal && i < summary->assessment->n_steps; i++) {
-        const char *reason = summary->steps[i].reason;
-        cs_tell_optional(layout->document, CS_INK_PLAIN, reason[0] == '\0' ? NULL : reason);
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    for (size_t i = 0; i < summary->assessment->n_steps; i++) {
+        const struct cs_change_row *row = &summary->steps[i];
+        const char *text = cs_join(document, row->reason[0] == '\0' ? NULL : row->reason, " ",
+                                   row->effect[0] == '\0' ? NULL : row->effect);
+        cs_tell_cell(document, row->number);
+        cs_tell_cell(document, row->title);
+        cs_tell_cell(document, text == NULL ? "" : text);
     }
 }
 
-/* ---- The targets ---- */
+/* ---- The types of failure ---- */
 
 static void add_type_row(const struct cs_assessment_layout *layout, const struct cs_goal_row *row,
                          const struct cs_type_row *type, const char *label)
@@ -137,11 +93,7 @@ static void add_types(const struct cs_assessment_layout *layout, const struct cs
     const char *labels = NULL;
     const char *title = CS_SAID(document, CS_T_ASSESS_TYPES_OF, {"name", row->name},
                                 {"target", row->target});
-    if (layout->is_terminal) {
-        cs_doc_text(document, CS_INK_BOLD, title);
-    } else {
-        cs_doc_heading(document, title);
-    }
+    cs_doc_heading(document, title);
     cs_doc_table(document, NULL, columns, 1 + (size_t)cs_assessment_sides(layout));
     for (const struct cs_type_row *it = row->types; it < row->types + row->n_types; it++) {
         const char *label = cs_failure_types[it->type].label;
@@ -155,57 +107,15 @@ static void add_types(const struct cs_assessment_layout *layout, const struct cs
     if (calm != NULL) {
         add_type_row(layout, row, calm, labels);
     }
-    cs_assessment_gap(layout);
+    cs_doc_gap(document);
 }
 
-/* Only in reports: a terminal has no room. */
-static void add_note(const struct cs_assessment_layout *layout, bool applies,
-                     enum cs_fixed_text text)
+void cs_assessment_add_types(const struct cs_assessment_layout *layout)
 {
-    if (applies && !layout->is_terminal) {
-        cs_doc_text(layout->document, CS_INK_FAINT, cs_doc_fixed(layout->document, text));
-    }
-}
-
-void cs_assessment_add_goals(const struct cs_assessment_layout *layout, bool all)
-{
-    struct cs_document *document = layout->document;
     const struct cs_goal_rows *rows = &layout->summary->goals;
-    const struct cs_goal_row *end = rows->list + (all ? rows->count : rows->n_shown);
-    int sides = cs_assessment_sides(layout);
-    const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 1},
-        {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, 1},
-        {cs_assessment_side(document, CS_BEFORE), CS_ALIGN_START, 0},
-        {bound(layout, cs_assessment_side(document, CS_AFTER), ""), CS_ALIGN_START, 0}};
-    /* On the first screen, the verdict and the steps say all about a single target. */
-    bool is_told = layout->is_terminal && !all && rows->count == 1;
-    cs_doc_table(document, NULL, columns, 2 + (size_t)sides);
-    for (const struct cs_goal_row *row = rows->list; row < end && !is_told; row++) {
-        if (row->n_types > 1) {
-            continue;
-        }
-        cs_tell_cell(document,
-                     layout->is_terminal ? cs_doc_sentence(document, row->in_text) : row->name);
-        cs_tell_cell(document, row->target);
-        for (int side = 0; side < sides; side++) {
-            cs_doc_add(document, row->results[side], cs_goal_ink(row->standings[side]->result), 0);
-        }
-    }
-    if (!cs_doc_drop_if_empty(document)) {
-        cs_assessment_gap(layout);
-    }
-    bool is_uncertain = false, has_types = false;
-    for (const struct cs_goal_row *row = rows->list; row < end; row++) {
-        is_uncertain = is_uncertain || row->is_uncertain;
-    }
-    add_note(layout, is_uncertain, CS_T_ASSESS_UNCERTAIN_IS);
-    for (const struct cs_goal_row *row = rows->list; row < end; row++) {
+    for (const struct cs_goal_row *row = rows->list; row < rows->list + rows->count; row++) {
         if (row->n_types > 1) {
             add_types(layout, row);
-            has_types = true;
         }
     }
-    add_note(layout, has_types, CS_T_ASSESS_TYPES_ARE);
-    cs_tell_optional(document, CS_INK_FAINT, all ? NULL : rows->left_out);
 }

@@ -11,24 +11,20 @@ static struct cs_assessment_layout begin(const struct cs_assessment_report *repo
 
 static void end(struct cs_paper *paper, struct cs_document *document)
 {
-    size_t start = paper->out->length;
-    cs_bind_units(document);
-    cs_document_print(paper, document);
-    cs_unbind_units(paper->out, start);
+    cs_screen_print(paper, document);
     cs_arena_free(document->arena);
-}
-
-static void add_answer(const struct cs_assessment_layout *layout)
-{
-    cs_doc_answer(layout->document, CS_INK_BOLD, layout->summary->headline);
-    cs_tell_optional(layout->document, CS_INK_PLAIN,
-                     layout->summary->sentence[0] == '\0' ? NULL : layout->summary->sentence);
-    cs_assessment_name_architecture(layout);
 }
 
 static void add_saved(const struct cs_assessment_layout *layout)
 {
-    const char *file = layout->summary->report->saved;
+    const char *file = layout->summary->report->saved_architecture;
+    if (layout->summary->assessment->architecture != NULL) {
+        cs_doc_text(layout->document, CS_INK_PLAIN,
+                    CS_SAID(layout->document,
+                            file == NULL ? CS_T_WAYS_OTHER_SAVE : CS_T_WAYS_OTHER_SAVED,
+                            {"file", file}));
+    }
+    file = layout->summary->report->saved;
     if (file != NULL) {
         cs_doc_text(
             layout->document, CS_INK_PLAIN,
@@ -41,33 +37,19 @@ static void add_saved(const struct cs_assessment_layout *layout)
 void cs_assessment_print_answer(struct cs_paper *paper, const struct cs_assessment_report *report)
 {
     const struct cs_assessment_layout layout = begin(report);
-    add_answer(&layout);
+    layout.document->is_screen = true;
+    cs_assessment_add_verdict(&layout);
     end(paper, layout.document);
 }
 
 void cs_assessment_print_summary(struct cs_paper *paper, const struct cs_assessment_report *report)
 {
     const struct cs_assessment_layout layout = begin(report);
-    const struct cs_assessment_summary *summary = layout.summary;
     struct cs_document *document = layout.document;
     bool has_steps = report->assessment->n_steps > 0;
-    add_answer(&layout);
-    cs_assessment_outline_architecture(&layout);
-    cs_tell_paragraphs(document, &summary->warnings);
-    cs_doc_gap(document);
-    if (has_steps) {
-        cs_assessment_add_steps(&layout);
-        cs_doc_gap(document);
-    }
-    cs_assessment_add_goals(&layout, false);
-    cs_tell_optional(document, CS_INK_PLAIN, summary->remaining);
-    cs_tell_optional(document, CS_INK_PLAIN, summary->budget);
-    cs_tell_optional(document, CS_INK_PLAIN, summary->operators);
-    cs_tell_optional(document, CS_INK_PLAIN, summary->robustness);
-    cs_tell_optional(document, CS_INK_FAINT,
-                     cs_join(document, summary->choice, " ", summary->excluded));
-    cs_tell_optional(document, CS_INK_FAINT, summary->not_tried);
-    cs_doc_text(document, CS_INK_FAINT, summary->basis);
+    document->is_screen = true;
+    cs_assessment_add_verdict(&layout);
+    cs_assessment_add_overview(&layout);
     add_saved(&layout);
     cs_doc_text(document, CS_INK_PLAIN,
                 cs_doc_fixed(document, has_steps && report->saved == NULL ? CS_T_ASSESS_MORE_SAVE

@@ -332,13 +332,21 @@ static void tell_all_advice(struct cs_document *document, const struct cs_sizing
     }
 }
 
-/* A first page for everybody, and an appendix for who wants to check it. */
+/* The summary and its assumptions; on request an appendix. */
 static void tell_report(struct cs_document *document, const struct cs_sizing *sizing,
                         const struct cs_sizing_wish *wish)
 {
     const struct cs_campaign_summary *summary = cs_summarize_campaign(document, sizing);
-    cs_campaign_on_page(document, summary, wish->pictured->advice);
+    cs_tell_campaign_summary(document, summary, wish->pictured->advice);
     if (summary->service == NULL) {
+        cs_tell_commands(document, &sizing, 1);
+        return;
+    }
+    if (!cs_has_appendix(wish->cover)) {
+        if (!wish->cover->is_short) {
+            cs_tell_processes(document, sizing, wish);
+            cs_tell_left_out(document, &sizing, 1);
+        }
         cs_tell_commands(document, &sizing, 1);
         return;
     }

@@ -373,7 +373,7 @@ static const struct cs_sizing *first_alone(struct cs_arena *arena,
     return own;
 }
 
-/* The failures of the first design, and what each other has that the ones before it have not. */
+/* The failures of the first design, and what each other has beyond them. */
 static void tell_failures(struct cs_document *document,
                           const struct cs_sizing_comparison *comparison,
                           const struct cs_sizing_wish *wish)
@@ -385,11 +385,8 @@ static void tell_failures(struct cs_document *document,
                                      comparison->designs[i]->n_processes + 1);
         for (size_t p = 0; p < comparison->designs[i]->n_processes; p++) {
             const struct cs_sizing_process *process = &comparison->designs[i]->processes[p];
-            bool known = strcmp(process->every, "never") == 0;
-            for (size_t k = 0; k < i; k++) {
-                known = known || has_failure(comparison->designs[k], process);
-            }
-            if (!known) {
+            if (strcmp(process->every, "never") != 0 &&
+                !has_failure(comparison->designs[0], process)) {
                 own.processes[own.n_processes++] = *process;
             }
         }
@@ -413,13 +410,19 @@ static void tell_rest(struct cs_document *document, const struct cs_sizing_compa
     cs_tell_commands(document, comparison->designs, comparison->n_designs);
 }
 
-/* A first page for everybody, and an appendix for who wants to check it. */
+/* The summary and its assumptions; on request an appendix. */
 static void tell_report(struct cs_document *document, const struct cs_sizing_comparison *comparison,
                         const struct cs_sizing_wish *wish)
 {
     const struct cs_comparison_summary *summary = cs_summarize_comparison(document, comparison);
-    cs_comparison_on_page(document, summary);
-    if (!summary->is_compared) {
+    cs_tell_comparison_summary(document, summary);
+    if (summary->is_compared) {
+        cs_tell_comparison_reasons(document, summary);
+    }
+    if (!summary->is_compared || !cs_has_appendix(wish->cover)) {
+        if (summary->is_compared && !wish->cover->is_short) {
+            tell_failures(document, comparison, wish);
+        }
         cs_tell_commands(document, comparison->designs, comparison->n_designs);
         return;
     }
@@ -435,14 +438,19 @@ static struct cs_document *tell_architectures(struct cs_arena *arena,
 {
     struct cs_document *document = cs_sizing_document(arena, wish, CS_T_WAYS_TITLE,
                                                       comparison->architectures->title);
+    document->is_screen = wish->detail <= CS_DETAIL_NORMAL;
     if (wish->detail == CS_DETAIL_QUIET) {
         cs_tell_way_choice(document, comparison->architectures);
+        cs_tell_optional(document, CS_INK_PLAIN,
+                         cs_say_way_certainty(document, comparison->architectures));
     } else if (wish->detail == CS_DETAIL_NORMAL) {
         cs_tell_ways_briefly(document, comparison);
     } else {
         cs_tell_ways(document, comparison, wish->pictured == NULL);
-        cs_doc_part(document, cs_doc_fixed(document, CS_T_FRONT_APPENDIX));
-        tell_rest(document, comparison, wish);
+        if (wish->pictured == NULL || cs_has_appendix(wish->cover)) {
+            cs_doc_part(document, cs_doc_fixed(document, CS_T_FRONT_APPENDIX));
+            tell_rest(document, comparison, wish);
+        }
     }
     return document;
 }

@@ -24,7 +24,6 @@ static const struct cs_sizing *clean_sizing(struct cs_arena *arena, const struct
     clean->title = cs_same_text(sizing->title, sizing->file) ? name : sizing->title;
     clean->design = cs_same_text(sizing->design, sizing->file) ? name : sizing->design;
     clean->command = cs_command_without_folders(arena, sizing->command);
-    clean->details = cs_command_without_folders(arena, sizing->details);
     clean->review_command = cs_command_without_folders(arena, sizing->review_command);
     clean->processes = CS_NEW_ARRAY(arena, struct cs_sizing_process, sizing->n_processes + 1);
     for (size_t i = 0; i < sizing->n_processes; i++) {

@@ -87,29 +87,19 @@ static void tell_unrated(struct cs_document *document, const struct cs_sizing *c
     }
 }
 
+/* Whether every design leaves it out, or more: "freezes" includes "freezes of computers". */
 static bool is_left_out(const struct cs_sizing *const *sizings, size_t count, const char *text)
 {
+    bool is_by_all = true;
     for (size_t i = 0; i < count; i++) {
-        for (size_t k = 0; k < sizings[i]->n_left_out; k++) {
-            if (strcmp(sizings[i]->left_out[k], text) == 0) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
-/* Whether a design says it more exactly: "freezes of computers outside the cluster". */
-static bool is_narrowed(const struct cs_sizing *const *sizings, size_t count, const char *text)
-{
-    bool is = false;
-    for (size_t i = 0; i < count; i++) {
+        bool is = false;
         for (size_t k = 0; k < sizings[i]->n_left_out; k++) {
             const char *other = sizings[i]->left_out[k];
-            is = is || (strncmp(other, text, strlen(text)) == 0 && other[strlen(text)] != '\0');
+            is = is || strncmp(other, text, strlen(other)) == 0;
         }
+        is_by_all = is_by_all && is;
     }
-    return is;
+    return is_by_all;
 }
 
 void cs_tell_left_out(struct cs_document *document, const struct cs_sizing *const *sizings,
@@ -121,9 +111,9 @@ void cs_tell_left_out(struct cs_document *document, const struct cs_sizing *cons
         unrated += sizings[i]->n_unrated;
         for (size_t k = 0; k < sizings[i]->n_left_out; k++) {
             const char *text = sizings[i]->left_out[k];
-            list = cs_join(
-                document, list, "; ",
-                is_left_out(sizings, i, text) || is_narrowed(sizings, count, text) ? NULL : text);
+            if (is_left_out(sizings, count, text) && (list == NULL || strstr(list, text) == NULL)) {
+                list = cs_join(document, list, "; ", text);
+            }
         }
     }
     if (unrated > 0 || list != NULL) {

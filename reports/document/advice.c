@@ -43,3 +43,10 @@ void cs_doc_advice_section(struct cs_document *document)
 {
     cs_doc_advice_list(document, document->report->advice, CS_T_ADVICE_METHOD);
 }
+
+bool cs_has_side_effects(const struct cs_document *words, const struct cs_advice *advice)
+{
+    return advice->side_effects != NULL &&
+           !cs_same_text(advice->side_effects->text,
+                         cs_doc_fixed(words, CS_T_ADVICE_NOTHING_WORSE));
+}

@@ -23,4 +23,7 @@ void cs_remedy_json(struct cs_text *out, const struct cs_advice *advice);
 /* The option of a recommendation, if it has one; of a very long one, where to find it. */
 void cs_doc_advice_option(struct cs_document *document, const struct cs_advice *advice);
 
+/* Whether anything was seen to get worse with it. */
+bool cs_has_side_effects(const struct cs_document *words, const struct cs_advice *advice);
+
 #endif

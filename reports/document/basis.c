@@ -253,6 +253,27 @@ const char *cs_doc_phase_text(const struct cs_document *document, const struct c
                : cs_doc_short_names(document->arena, text);
 }
 
+void cs_doc_largest_assumption(struct cs_document *document, const struct cs_summary *summary)
+{
+    enum { LEAST_SHARE = 4 }; /* a quarter of the outage */
+    const struct basis basis = basis_of(summary);
+    const struct cs_phase *largest = NULL;
+    for (size_t i = 0; basis.worst != NULL && i < basis.phases->count; i++) {
+        const struct cs_phase *it = &basis.phases->list[i];
+        if (is_assumed(it) &&
+            (largest == NULL || length_of(&basis, it) > length_of(&basis, largest))) {
+            largest = it;
+        }
+    }
+    if (largest != NULL && length_of(&basis, largest) > 0 &&
+        LEAST_SHARE * length_of(&basis, largest) >= basis.outage->to - basis.outage->from) {
+        cs_doc_text(document, CS_INK_PLAIN,
+                    FILLED(document, CS_T_FIRST_MEASURE,
+                           {"text", cs_doc_phase_text(document, largest)},
+                           {"span", cs_doc_span(document->report, length_of(&basis, largest))}));
+    }
+}
+
 /* The longest parts that are assumed or chosen; the others in one row. */
 static void add_parts(struct cs_document *document, const struct basis *basis)
 {

@@ -2,7 +2,6 @@
 #include <string.h>
 
 #include "outcome/lookup.h"
-#include "reports/document/appendix.h"
 #include "reports/document/pages.h"
 #include "reports/document/pair.h"
 #include "reports/document/settings.h"
@@ -97,7 +96,8 @@ static const char *instances_of(const struct cs_document *document)
                            : j == 0         ? " "
                                             : ", ");
         }
-        cs_text_printf(&text, "instance %s", told->name);
+        const bool is_group = strstr(told->name, "(availability group)") != NULL;
+        cs_text_printf(&text, "%s%s", is_group ? "" : "instance ", told->name);
         const char *before = ": ";
         for (size_t j = 0; j < story->n_told; j++) {
             const struct cs_told *database = &story->told[j];
@@ -303,98 +303,3 @@ void cs_doc_design_section(struct cs_document *document)
 }
 
 /* ---- For the customer ---- */
-
-static void add_role_contents(struct cs_document *document)
-{
-    const struct cs_story *story = document->report->story;
-    const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_ROLE), CS_ALIGN_START, 2},
-        {cs_doc_fixed(document, CS_T_RESOURCES), CS_ALIGN_START, 5},
-        {cs_doc_fixed(document, CS_T_APPENDIX_TERM_FAILOVER), CS_ALIGN_END, 0}};
-    cs_doc_table(document, cs_doc_fixed(document, CS_T_ROLES), columns, CS_LEN(columns));
-    for (size_t i = 0; i < story->n_told; i++) {
-        const struct cs_told *role = &story->told[i];
-        if (strcmp(role->type, "group") != 0 || role->is_core_group) {
-            continue;
-        }
-        struct cs_text text = {0};
-        for (size_t j = 0; j < story->n_told; j++) {
-            if (story->told[j].is_resource && cs_same_text(story->told[j].container, role->id)) {
-                cs_text_printf(&text, "%s%s", text.length == 0 ? "" : ", ", story->told[j].name);
-            }
-        }
-        cs_doc_add(document, role->name, CS_INK_BOLD, 0);
-        cs_doc_add(document, kept(document, &text), CS_INK_PLAIN, 0);
-        const struct cs_record *limit = policy_of(story, role->id, &text);
-        const struct cs_record *hours = cs_story_set(story, role->id, "FailoverPeriod", 0);
-        cs_doc_add(document,
-                   limit == NULL || hours == NULL
-                       ? ""
-                       : CS_FILLED(document->arena, story->language, CS_T_APPENDIX_LIMIT,
-                                   {"limit", cs_setting_value(story, limit)},
-                                   {"hours", cs_setting_value(story, hours)}),
-                   CS_INK_PLAIN, 0);
-        cs_text_free(&text);
-    }
-    (void)cs_doc_drop_if_empty(document);
-}
-
-/* Whether the design sets it, and an administrator can find or measure it. */
-static bool is_own_setting(const struct cs_story *story, const struct cs_record *set)
-{
-    static const char *const left_out[] = {
-        "ComputedFailoverThreshold", "FailoverThreshold", "FailoverPeriod", "IsPlanned",
-        "PersistentState",           "StartOfDay",        "StorageAccess"};
-    if (set->t_us > 0 || is_told_elsewhere(set) ||
-        cs_is_one_of(set->what, left_out, CS_LEN(left_out))) {
-        return false;
-    }
-    bool is_given = cs_same_text(set->rule, "given");
-    return cs_setting_label(story, set) != NULL ? is_given || cs_same_text(set->rule, "measured")
-                                                : is_given && set->has_value;
-}
-
-/* Parts with the same value share a row. */
-static void add_own_settings(struct cs_document *document)
-{
-    const struct cs_story *story = document->report->story;
-    const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_NUMBER), CS_ALIGN_START, 3},
-        {cs_doc_fixed(document, CS_T_VALUE_ALONE), CS_ALIGN_START, 3},
-        {cs_doc_fixed(document, CS_T_OF), CS_ALIGN_START, 4}};
-    const struct cs_record **sets = CS_NEW_ARRAY(document->arena, const struct cs_record *,
-                                                 story->n_sets + 1);
-    size_t count = 0;
-    for (size_t i = 0; i < story->n_sets; i++) {
-        sets[count] = story->sets[i];
-        count += is_own_setting(story, story->sets[i]);
-    }
-    cs_doc_table(document, cs_doc_fixed(document, CS_T_GIVEN_NUMBERS), columns, CS_LEN(columns));
-    for (size_t i = 0; i < count; i++) {
-        const struct cs_record *set = sets[i];
-        struct cs_text names = {0};
-        for (size_t j = i; set != NULL && j < count; j++) {
-            if (sets[j] != NULL && strcmp(sets[j]->what, set->what) == 0 &&
-                sets[j]->value == set->value && cs_same_text(sets[j]->to, set->to)) {
-                cs_text_puts(&names, names.length == 0 ? "" : ", ");
-                cs_story_who(story, sets[j]->subject, &names);
-                sets[j] = NULL;
-            }
-        }
-        if (set != NULL) {
-            cs_doc_add(document, cs_setting_name(story, set), CS_INK_BOLD, 0);
-            cs_doc_add(document, cs_setting_value(story, set), CS_INK_PLAIN, 0);
-            cs_doc_add(document, cs_text_keep(document->arena, &names), CS_INK_PLAIN, 0);
-        }
-    }
-    (void)cs_doc_drop_if_empty(document);
-}
-
-void cs_doc_settings_section(struct cs_document *document)
-{
-    cs_doc_section(document, "design", CS_T_APPENDIX_DESIGN);
-    add_setting(document);
-    add_domains(document);
-    add_role_contents(document);
-    add_own_settings(document);
-}

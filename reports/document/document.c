@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "outcome/lookup.h"
-#include "reports/document/appendix.h"
 #include "reports/document/clock.h"
 
 struct cs_report cs_report_make(const struct cs_story *story, const struct cs_judgement *judgement,
@@ -352,8 +351,9 @@ static void add_as(struct cs_document *document, void add(struct cs_document *do
     }
 }
 
-static void add_full_appendix(struct cs_document *document)
+static void add_appendix(struct cs_document *document)
 {
+    cs_doc_part(document, cs_doc_fixed(document, CS_T_LEAD_APPENDIX));
     cs_doc_test_section(document);
     cs_doc_timeline_section(document);
     cs_doc_outages_section(document);
@@ -393,14 +393,10 @@ struct cs_document *cs_document_make(const struct cs_report *report)
     }
     const struct cs_summary *summary = cs_summary_make(report);
     cs_doc_summary_pages(document, summary);
-    if (report->cover->is_short) {
-        return document;
-    }
-    cs_doc_part(document, cs_doc_fixed(document, CS_T_LEAD_APPENDIX));
-    if (report->cover->is_full) {
-        add_full_appendix(document);
-    } else {
-        cs_doc_appendix(document, summary);
+    if (cs_has_appendix(report->cover)) {
+        add_appendix(document);
+    } else if (!report->cover->is_short) {
+        cs_doc_timeline_section(document);
     }
     return document;
 }

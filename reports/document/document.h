@@ -32,9 +32,15 @@ struct cs_cover {
     size_t word_template_length;
     const struct cs_language *language; /* never NULL */
     bool is_letter;                     /* the paper, where there is one: and not A4 */
-    bool is_short; /* the answer, the timeline and what it rests on; no table to look things up */
-    bool is_full;  /* with the appendix for specialists, which has the names of traces */
+    bool is_short;                      /* the summary alone */
+    bool is_full;                       /* with the appendix, and the names of traces */
 };
+
+/* Whether the appendix is written: in full, or for the sender to choose sections from. */
+static inline bool cs_has_appendix(const struct cs_cover *cover)
+{
+    return cover->is_full || (cover->sections.count > 0 && !cover->is_short);
+}
 
 struct cs_advice_list;
 struct cs_clock;
@@ -188,6 +194,7 @@ struct cs_document {
     /* On paper it begins with a title page. cs_doc_personalize puts a part before the summary; the
      * blocks before that part stand on the title page. */
     bool has_title_page;
+    bool is_screen; /* a first screen: an empty line stands for the title of each section */
     struct cs_block *blocks;
     size_t count, room;
 };
@@ -202,6 +209,12 @@ struct cs_document *cs_document_make(const struct cs_report *report);
 /* On a terminal, without its pictures. A document without sections is printed without its title;
  * that of a part is NULL. */
 void cs_document_print(struct cs_paper *paper, const struct cs_document *document);
+
+/* The same with durations kept on one line. Their blanks stay plain, for searching and copying. */
+void cs_screen_print(struct cs_paper *paper, struct cs_document *document);
+
+/* The member "blocks" of a JSON object, for the page: headings, paragraphs and tables. */
+void cs_document_json(struct cs_text *out, const struct cs_document *document);
 
 /* ---- For those who write sections ---- */
 

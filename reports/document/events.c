@@ -2,8 +2,8 @@
 #include <stdio.h>
 
 #include "outcome/index.h"
-#include "reports/document/appendix.h"
 #include "reports/document/clock.h"
+#include "reports/document/summary.h"
 
 static void add_event(struct cs_document *document, const struct cs_record *event)
 {
@@ -70,68 +70,3 @@ void cs_doc_events_section(struct cs_document *document)
 }
 
 /* ---- For the customer ---- */
-
-static bool is_same_kind(const struct cs_record *a, const struct cs_record *b)
-{
-    return a->value == b->value && cs_same_text(a->from, b->from);
-}
-
-/* The row of the events from `first` on that are of its kind. */
-static void add_kind(struct cs_document *document, struct cs_records events, size_t first)
-{
-    const struct cs_record *event = events.list[first];
-    const char **nodes = CS_NEW_ARRAY(document->arena, const char *, events.count - first);
-    struct cs_text names = {0};
-    size_t n_nodes = 0;
-    size_t count = 0;
-    for (size_t i = first; i < events.count; i++) {
-        const char *node = cs_story_name(events.list[i]->subject);
-        bool is_same = is_same_kind(event, events.list[i]);
-        count += is_same;
-        if (is_same && !cs_is_one_of(node, nodes, n_nodes)) {
-            cs_text_printf(&names, "%s%s", n_nodes == 0 ? "" : ", ", node);
-            nodes[n_nodes++] = node;
-        }
-    }
-    cs_doc_add(document, cs_arena_printf(document->arena, "%" PRId64, event->value), CS_INK_BOLD,
-               event->seq);
-    cs_doc_add(document, event->from, CS_INK_PLAIN, 0);
-    cs_doc_add(document, cs_language_reason(document->cover->language, event->what), CS_INK_PLAIN,
-               0);
-    cs_doc_add(document, cs_text_keep(document->arena, &names), CS_INK_PLAIN, 0);
-    cs_doc_add(document, cs_doc_time(document, event->t_us), CS_INK_PLAIN, 0);
-    cs_doc_add(document, cs_doc_number(document, count), CS_INK_PLAIN, 0);
-}
-
-void cs_doc_event_kinds_section(struct cs_document *document)
-{
-    const struct cs_story *story = document->report->story;
-    const struct cs_records events = cs_records_of(story, CS_KIND_EVENT);
-    const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_EVENT_ID), CS_ALIGN_START, 0},
-        {cs_doc_fixed(document, CS_T_LEVEL), CS_ALIGN_START, 0},
-        {cs_doc_fixed(document, CS_T_MEANING), CS_ALIGN_START, 2},
-        {cs_doc_fixed(document, CS_T_APPENDIX_LOGGED_ON), CS_ALIGN_START, 1},
-        {cs_doc_fixed(document, CS_T_APPENDIX_FIRST_AT), CS_ALIGN_END, 0},
-        {cs_doc_fixed(document, CS_T_APPENDIX_COUNT), CS_ALIGN_END, 0}};
-    const struct cs_record **kinds = CS_NEW_ARRAY(document->arena, const struct cs_record *,
-                                                  events.count + 1);
-    size_t n_kinds = 0;
-    cs_doc_section(document, "events", story->is_real ? CS_T_EVENTS : CS_T_APPENDIX_EVENTS);
-    cs_doc_text(document, CS_INK_PLAIN,
-                cs_doc_fixed(document, events.count == 0 ? CS_T_EVENTS_NONE
-                                       : story->is_real  ? CS_T_EVENTS_INTRO
-                                                         : CS_T_APPENDIX_EVENTS_INTRO));
-    cs_doc_table(document, NULL, columns, CS_LEN(columns));
-    for (size_t i = 0; i < events.count; i++) {
-        size_t known = 0;
-        while (known < n_kinds && !is_same_kind(kinds[known], events.list[i])) {
-            known++;
-        }
-        if (known == n_kinds) {
-            kinds[n_kinds++] = events.list[i];
-            add_kind(document, events, i);
-        }
-    }
-    (void)cs_doc_drop_if_empty(document);
-}

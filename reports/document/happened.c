@@ -3,8 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "reports/document/appendix.h"
 #include "reports/document/clock.h"
+#include "reports/document/summary.h"
 #include "reports/language/outcome/pair.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/story.h"
@@ -13,7 +13,6 @@
 
 /* Who has read so many sentences has understood, or uses the timeline. */
 enum { MOST_SENTENCES = 250 };
-enum { LONGEST_ROW = 200 }; /* bytes, from which on a row takes no further sentence */
 
 /* Something that turned the run, in a sentence. */
 struct moment {
@@ -34,7 +33,6 @@ struct telling {
     const struct cs_record *record; /* of the line */
     struct cs_text sentence;        /* stays empty when the line turns nothing */
     enum cs_ink ink;
-    bool only_main; /* of the services, the less important ones are left out */
 };
 
 static const char *number(const struct telling *telling, int64_t value)
@@ -282,13 +280,9 @@ static void add_alike(const struct telling *telling, const struct cs_line *line,
     size_t count = 0;
     for (const struct cs_record *at = line->record; at < end; at++) {
         if (is_same_use(at, line->record) && strcmp(reason_of(at), reason_of(line->record)) == 0 &&
-            !cs_is_one_of(at->subject, ids, count) &&
-            (!telling->only_main || cs_service_class_of(at->subject) != CS_SERVICE_OTHER)) {
+            !cs_is_one_of(at->subject, ids, count)) {
             ids[count++] = at->subject;
         }
-    }
-    if (count == 0) {
-        return;
     }
     const char *names = cs_doc_service_names(telling->document->report, ids, count);
     bool works = strcmp(line->record->to, "working") == 0;
@@ -342,11 +336,8 @@ static void tell_idle(struct telling *telling)
 /* A step of what somebody does: the line has its number. */
 static void tell_step(struct telling *telling)
 {
-    cs_text_puts(
-        &telling->sentence,
-        telling->document->cover->is_full
-            ? cs_clock_translate(telling->document->clock, telling->line->what)
-            : cs_language_reason(telling->document->cover->language, telling->record->what));
+    cs_text_puts(&telling->sentence,
+                 cs_clock_translate(telling->document->clock, telling->line->what));
     cs_story_enlarge(&telling->sentence, 0);
     cs_text_puts(&telling->sentence, ".");
 }
@@ -390,100 +381,10 @@ static void say_that_it_is_cut(struct cs_document *document, enum cs_fixed_text 
                           {"count", cs_arena_printf(document->arena, "%zu", count)}));
 }
 
-/* The cluster's own group serves nobody. */
-static bool is_for_specialists(const struct cs_story *story, const struct cs_record *record)
-{
-    const struct cs_told *told = cs_story_entity(story, record->subject);
-    return told != NULL && told->is_core_group &&
-           (record->kind == CS_KIND_OWNER || cs_same_text(record->to, "Online"));
-}
-
-/* For the customer, what is alike and happens in the same second shares a row. */
-static void add_moment(struct cs_document *document, struct moments *moments, struct moment moment)
-{
-    struct moment *last = moments->count == 0 ? NULL : &moments->list[moments->count - 1];
-    if (!document->cover->is_full) {
-        moment.text = cs_doc_short_names(document->arena, moment.text);
-        if (last != NULL && last->ink == moment.ink && strlen(last->text) < LONGEST_ROW &&
-            strcmp(cs_doc_time(document, last->record->t_us),
-                   cs_doc_time(document, moment.record->t_us)) == 0) {
-            last->text = cs_arena_printf(document->arena, "%s %s", last->text, moment.text);
-            return;
-        }
-    }
-    moments->list[moments->count++] = moment;
-}
-
-/* The customer's table of services has the outages of the less important ones. The story has them
- * only if nothing else was interrupted. */
-static bool leaves_services_out(const struct cs_document *document)
-{
-    const struct cs_outages *outages = document->report->outages;
-    bool was_out[2] = {false, false};
-    for (size_t i = 0; i < outages->count; i++) {
-        const struct cs_served *served = &outages->served[i];
-        if (served->kind == CS_SERVED_CLIENT && served->n_outages > 0) {
-            was_out[cs_service_class_of(served->told->id) == CS_SERVICE_OTHER] = true;
-        }
-    }
-    return !document->cover->is_full && was_out[0] && was_out[1];
-}
-
-/* What the cluster does again and again while nobody changes anything, such as retrying a role. */
-struct cycle {
-    struct cs_map *said; /* how often each sentence was, since the last fault, repair or action */
-    bool is_known;       /* it was told in full twice */
-    struct moment *row;  /* stands for the repetitions since the last news; NULL: none yet */
-};
-
-/* Whether the sentence only repeats a cycle that the reader knows. */
-static bool repeats_cycle(struct cycle *cycle, const struct telling *telling)
-{
-    enum { RETRIES = 2, TIMES = 8 }; /* after which a retry, or any sentence, shows a cycle */
-    const struct cs_record *record = telling->record;
-    struct cs_arena *arena = telling->document->arena;
-    bool is_deed = record->kind == CS_KIND_ACTION || record->kind == CS_KIND_FAULT ||
-                   record->kind == CS_KIND_REPAIR;
-    if (cycle->said == NULL || (is_deed && !cs_is_consequence(record))) {
-        *cycle = (struct cycle){.said = cs_map_new(arena, 0)};
-    }
-    bool is_retry = cs_story_is_retry(record); /* its sentence has a time */
-    const char *key = is_retry
-                          ? record->subject
-                          : cs_arena_text(arena, telling->sentence.bytes, telling->sentence.length);
-    int64_t times = cs_map_get(cycle->said, key, strlen(key), 0) + 1;
-    bool repeats = cycle->is_known && times > 1 && record->kind != CS_KIND_WORK &&
-                   telling->ink != CS_INK_GOOD;
-    cs_map_put(cycle->said, key, times);
-    cycle->is_known = cycle->is_known || times >= (is_retry ? RETRIES : TIMES);
-    return repeats;
-}
-
-/* Adds the sentence, or lets one row stand for it and the other repetitions of a cycle. */
-static void add_sentence(struct moments *moments, struct cycle *cycle, struct telling *telling)
-{
-    struct cs_document *document = telling->document;
-    if (document->cover->is_full || !repeats_cycle(cycle, telling)) {
-        const struct moment moment = {
-            telling->record, cs_text_keep(document->arena, &telling->sentence), telling->ink};
-        add_moment(document, moments, moment);
-        cycle->row = NULL;
-        return;
-    }
-    if (cycle->row == NULL) {
-        cycle->row = &moments->list[moments->count++];
-        *cycle->row = (struct moment){.record = telling->record, .ink = CS_INK_FAINT};
-    }
-    cycle->row->text = CS_FILLED(document->arena, document->cover->language, CS_T_APPENDIX_REPEATS,
-                                 {"time", cs_doc_time(document, telling->record->t_us)});
-}
-
 static struct moments *find_moments(struct cs_document *document,
                                     const struct cs_timeline *timeline, size_t most)
 {
     struct moments *moments = CS_NEW(document->arena, struct moments);
-    bool only_main = leaves_services_out(document);
-    struct cycle cycle = {0};
     size_t room = most < timeline->count ? most : timeline->count;
     moments->list = CS_NEW_ARRAY(document->arena, struct moment, room + 1);
     for (size_t i = 0; i < timeline->count && moments->count < most; i++) {
@@ -492,15 +393,12 @@ static struct moments *find_moments(struct cs_document *document,
                                   .first = timeline->lines,
                                   .last = timeline->lines + timeline->count,
                                   .line = line,
-                                  .only_main = only_main,
                                   .record = line->record,
                                   .ink = cs_timeline_ink(line->record)};
-        if (document->cover->is_full ||
-            !is_for_specialists(document->report->story, line->record)) {
-            tell(&telling);
-        }
+        tell(&telling);
         if (telling.sentence.length > 0) {
-            add_sentence(moments, &cycle, &telling);
+            moments->list[moments->count++] = (struct moment){
+                line->record, cs_text_keep(document->arena, &telling.sentence), telling.ink};
         }
         cs_text_free(&telling.sentence);
     }
@@ -560,11 +458,6 @@ void cs_doc_happened_section(struct cs_document *document)
     const struct cs_timeline *timeline = cs_timeline_make(document->report->story,
                                                           document->report->has_all);
     cs_doc_section(document, "happened", CS_T_HAPPENED);
-    if (leaves_services_out(document)) {
-        cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_APPENDIX_MAIN_SERVICES));
-    }
     tell_story(document, timeline);
-    if (document->cover->is_full) {
-        list_steps(document, timeline);
-    }
+    list_steps(document, timeline);
 }

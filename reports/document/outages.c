@@ -1,13 +1,12 @@
 /* Who was out, and for how long. */
 #include <string.h>
 
-#include "reports/document/appendix.h"
 #include "reports/document/clock.h"
 #include "reports/document/spread.h"
 #include "reports/document/summary.h"
 
 /* In a row. Specialists have the trace for the others. */
-enum { MOST_OUTAGES = 3, MOST_FOR_CUSTOMER = 24 };
+enum { MOST_OUTAGES = 3 };
 
 static size_t place_of_longest(const struct cs_served *served)
 {
@@ -89,12 +88,11 @@ static void list_outages(const struct cs_document *document, const struct shape 
     size_t last = served->n_outages - 1;
     bool last_is_due = served->outages[last].lasts && last != longest;
     size_t due = 1 + (size_t)last_is_due;
-    size_t most = document->cover->is_full ? MOST_OUTAGES : MOST_FOR_CUSTOMER;
     size_t others = 0;
     size_t shown = 0;
     for (size_t i = 0; i < served->n_outages; i++) {
         bool is_due = i == longest || (last_is_due && i == last);
-        if (is_due || others + due < most) {
+        if (is_due || others + due < MOST_OUTAGES) {
             others += !is_due;
             add_outage(document, shape, served, &served->outages[i], out);
             shown++;
@@ -212,9 +210,7 @@ static void add_served(struct cs_document *document, const struct shape *shape,
         cs_doc_set_below(document);
     }
     text.length = 0;
-    cs_doc_add(document,
-               document->cover->is_full ? cs_doc_span(document->report, served->total)
-                                        : cs_doc_downtime(document->report, served),
+    cs_doc_add(document, cs_doc_span(document->report, served->total),
                lasts   ? CS_INK_BAD
                : below ? CS_INK_PLAIN
                        : CS_INK_BOLD,
@@ -225,7 +221,7 @@ static void add_served(struct cs_document *document, const struct shape *shape,
         cs_doc_add(document, spread == NULL ? "" : cs_doc_range(document->report, spread),
                    CS_INK_PLAIN, 0);
     }
-    if (shape->several && document->cover->is_full) {
+    if (shape->several) {
         cs_doc_add(document, cs_doc_number(document, served->n_outages), CS_INK_PLAIN, 0);
         text.length = 0;
         const struct cs_outage *longest = cs_doc_longest(served);
@@ -297,10 +293,8 @@ static void begin_table(struct cs_document *document, enum cs_fixed_text title,
     /* A time needs less room than a time and a cause; two outages with causes fit on a line. */
     unsigned names = shape->several ? 5 : 3;
     unsigned times = shape->alike && !shape->several ? 3 : shape->several ? 9 : 5;
-    bool of_people = shape->kinds[0] == CS_SERVED_CLIENT && !document->cover->is_full;
-    columns[count++] = (struct cs_column){
-        cs_doc_fixed(document, of_people ? CS_T_FIRST_SERVICE : CS_T_WHAT), CS_ALIGN_START,
-        shape->alike && !shape->several ? 5 : names};
+    columns[count++] = (struct cs_column){cs_doc_fixed(document, CS_T_WHAT), CS_ALIGN_START,
+                                          shape->alike && !shape->several ? 5 : names};
     columns[count++] = (struct cs_column){
         cs_doc_fixed(document, shape->several ? CS_T_OUT_IN_ALL : CS_T_OUT_FOR), CS_ALIGN_END, 0};
     if (shape->ranged) {
@@ -312,17 +306,15 @@ static void begin_table(struct cs_document *document, enum cs_fixed_text title,
                                             {"count", cs_doc_number(document, spread->count)});
         columns[count++] = (struct cs_column){range, CS_ALIGN_START, 0};
     }
-    if (shape->several && document->cover->is_full) {
+    if (shape->several) {
         columns[count++] = (struct cs_column){cs_doc_fixed(document, CS_T_OUTAGES), CS_ALIGN_END,
                                               0};
         columns[count++] = (struct cs_column){cs_doc_fixed(document, CS_T_LONGEST), CS_ALIGN_END,
                                               0};
     }
-    columns[count++] = (struct cs_column){cs_doc_fixed(document, shape->alike ? CS_T_WHEN
-                                                                 : document->cover->is_full
-                                                                     ? CS_T_WHEN_AND_TRIGGER
-                                                                     : CS_T_APPENDIX_WHEN),
-                                          CS_ALIGN_START, times};
+    columns[count++] = (struct cs_column){
+        cs_doc_fixed(document, shape->alike ? CS_T_WHEN : CS_T_WHEN_AND_TRIGGER), CS_ALIGN_START,
+        times};
     const char *caption = cs_doc_fixed(document, title);
     if (shape->alike) {
         struct cs_text cause = {0};
@@ -338,8 +330,7 @@ static void begin_table(struct cs_document *document, enum cs_fixed_text title,
                             {"cause", cause.bytes});
         cs_text_free(&cause);
     }
-    /* The customer's appendix has this one table, below the steps of the test. */
-    cs_doc_table(document, document->cover->is_full ? caption : NULL, columns, count);
+    cs_doc_table(document, caption, columns, count);
 }
 
 /* A table of those of the given kinds that were out: services below their role, the cluster's own

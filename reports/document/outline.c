@@ -20,11 +20,12 @@ struct cs_outline cs_outline_of(const struct cs_document *document)
     }
     CS_ASSERT(!document->has_title_page || first_part != SIZE_MAX);
     outline.body = document->has_title_page ? first_part : 0;
-    outline.brief_end = document->cover->is_short ? document->count : last_part;
-    size_t contents = document->has_title_page    ? outline.body
-                      : document->cover->is_short ? SIZE_MAX
-                      : last_part > 0             ? last_part
-                                                  : second_section;
+    const bool has_appendix = cs_has_appendix(document->cover);
+    outline.brief_end = has_appendix || document->has_title_page ? last_part : document->count;
+    size_t contents = document->has_title_page ? outline.body
+                      : !has_appendix          ? SIZE_MAX
+                      : last_part > 0          ? last_part
+                                               : second_section;
     sections = 0;
     for (size_t i = contents; i < document->count; i++) {
         sections += document->blocks[i].kind == CS_BLOCK_SECTION;

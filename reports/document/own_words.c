@@ -5,19 +5,29 @@
 
 #include "sim/base/caseless.h"
 
-static const enum cs_fixed_text section_titles[] = {
-#define SECTION(title) CS_T_##title,
+static const struct section {
+    enum cs_fixed_text title;
+    const char *alias; /* NULL: the title itself */
+} sections[] = {
+#define SECTION(title)      {CS_T_##title, NULL},
+#define ALIAS(alias, title) {CS_T_##title, alias},
 #include "reports/document/sections.def"
 #undef SECTION
+#undef ALIAS
 };
+
+static const char *name_of(const struct cs_language *language, const struct section *section)
+{
+    return section->alias != NULL ? section->alias : language->texts[section->title];
+}
 
 const char *const *cs_section_titles(struct cs_arena *arena, const struct cs_language *language,
                                      size_t *count)
 {
-    const char **titles = CS_NEW_ARRAY(arena, const char *, CS_LEN(section_titles));
+    const char **titles = CS_NEW_ARRAY(arena, const char *, CS_LEN(sections));
     *count = 0;
-    for (size_t i = 0; i < CS_LEN(section_titles); i++) {
-        const char *title = language->texts[section_titles[i]];
+    for (size_t i = 0; i < CS_LEN(sections); i++) {
+        const char *title = name_of(language, &sections[i]);
         if (!cs_is_one_of(title, titles, *count)) {
             titles[(*count)++] = title;
         }
@@ -110,13 +120,15 @@ static bool is_named(const char *title, struct cs_section_list list)
 /* The answer and the sender's own sections can't be chosen, so they stay. */
 static bool is_wanted(const struct cs_cover *cover, const char *title)
 {
-    bool can_be_chosen = false;
-    for (size_t i = 0; i < CS_LEN(section_titles); i++) {
-        can_be_chosen = can_be_chosen ||
-                        strcmp(title, cover->language->texts[section_titles[i]]) == 0;
+    bool can_be_chosen = false, is_chosen = cover->sections.count == 0, is_left_out = false;
+    for (const struct section *it = sections; it < sections + CS_LEN(sections); it++) {
+        if (strcmp(title, cover->language->texts[it->title]) == 0) {
+            can_be_chosen = true;
+            is_chosen = is_chosen || is_named(name_of(cover->language, it), cover->sections);
+            is_left_out = is_left_out || is_named(name_of(cover->language, it), cover->without);
+        }
     }
-    return !can_be_chosen || (!is_named(title, cover->without) &&
-                              (cover->sections.count == 0 || is_named(title, cover->sections)));
+    return !can_be_chosen || (is_chosen && !is_left_out);
 }
 
 bool cs_doc_keeps(const struct cs_document *document, enum cs_fixed_text section)

@@ -260,9 +260,7 @@ void cs_doc_summary_pages(struct cs_document *document, const struct cs_summary 
         cs_doc_column(document);
         add_happened(document, summary);
         cs_doc_columns_end(document);
-        if (document->cover->is_short) { /* else the appendix has the design */
-            cs_doc_glance(document);
-        }
+        cs_doc_glance(document);
     } else {
         cs_doc_columns(document, 55);
         add_happened(document, summary);

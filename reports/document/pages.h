@@ -51,6 +51,9 @@ cs_time cs_doc_chosen(const struct cs_summary *summary);
  * started". */
 const char *cs_doc_phase_text(const struct cs_document *document, const struct cs_phase *phase);
 
+/* A line on its longest assumed part, if that matters. */
+void cs_doc_largest_assumption(struct cs_document *document, const struct cs_summary *summary);
+
 /* Its parts that nobody documents, with their ranges. */
 void cs_doc_main_assumptions(struct cs_document *document, const struct cs_summary *summary);
 

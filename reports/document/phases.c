@@ -260,7 +260,6 @@ void cs_doc_phases_section(struct cs_document *document)
         cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_PHASES_NONE));
         return;
     }
-    cs_doc_picture(document, CS_PICTURE_PHASES, cs_doc_fixed(document, CS_T_PHASES_SHOWS));
     for (size_t i = 0; i < found->count; i++) {
         add_breakdown(document, found, &found->list[i]);
     }

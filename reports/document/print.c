@@ -150,14 +150,14 @@ static unsigned lines_of(struct cs_arena *arena, const char *title, unsigned wid
 static void widen(const struct cs_document *document, const struct cs_block *table, unsigned room,
                   unsigned *widths)
 {
-    enum { FEW = 2 };
+    const unsigned few = document->is_screen ? 1 : 2;
     unsigned taken = 0;
     for (size_t i = 0; i < table->n_columns; i++) {
         taken += widths[i];
     }
     for (size_t i = 0; i < table->n_columns; i++) {
         while (taken < room &&
-               lines_of(document->arena, table->columns[i].title, widths[i]) > FEW) {
+               lines_of(document->arena, table->columns[i].title, widths[i]) > few) {
             widths[i]++;
             taken++;
         }
@@ -339,7 +339,11 @@ static void print_block(struct cs_paper *paper, const struct cs_document *docume
                       block->words[0].more == NULL ? "" : block->words[0].more);
         break;
     case CS_BLOCK_SECTION:
-        cs_paper_heading(paper, with_note(document, &block->words[0]));
+        if (document->is_screen) {
+            cs_paper_gap(paper);
+        } else {
+            cs_paper_heading(paper, with_note(document, &block->words[0]));
+        }
         break;
     case CS_BLOCK_HEADING:
         cs_paper_text(paper, indent, CS_INK_BOLD, with_note(document, &block->words[0]));
@@ -384,8 +388,9 @@ static void print_block(struct cs_paper *paper, const struct cs_document *docume
 
 void cs_document_print(struct cs_paper *paper, const struct cs_document *document)
 {
-    bool sections = document->count > 0 && (document->blocks[0].kind == CS_BLOCK_SECTION ||
-                                            document->blocks[0].kind == CS_BLOCK_HEADLINE);
+    bool sections = !document->is_screen && document->count > 0 &&
+                    (document->blocks[0].kind == CS_BLOCK_SECTION ||
+                     document->blocks[0].kind == CS_BLOCK_HEADLINE);
     if (sections && document->title != NULL) {
         cs_paper_text(paper, 0, CS_INK_BOLD, document->title);
     }
@@ -394,4 +399,12 @@ void cs_document_print(struct cs_paper *paper, const struct cs_document *documen
             print_block(paper, document, &document->blocks[i], sections ? INDENT : 0);
         }
     }
+}
+
+void cs_screen_print(struct cs_paper *paper, struct cs_document *document)
+{
+    const size_t start = paper->out->length;
+    cs_bind_units(document);
+    cs_document_print(paper, document);
+    cs_unbind_units(paper->out, start);
 }

@@ -2,7 +2,6 @@
 
 #include "reports/document/advice.h"
 #include "reports/document/pages.h"
-#include "reports/language/screen.h"
 
 #define FILLED(document, text, ...)                                                                \
     CS_FILLED((document)->arena, (document)->cover->language, (text), __VA_ARGS__)
@@ -122,7 +121,7 @@ static void say_advice(struct cs_document *document, const struct cs_summary *su
                    ? text
                    : cs_arena_printf(document->arena, "%s %s", text, best.unhelped);
         cs_doc_text(document, CS_INK_PLAIN,
-                    best.side_effects == NULL
+                    !cs_has_side_effects(document, &best)
                         ? text
                         : cs_arena_printf(document->arena, "%s %s", text, best.side_effects->text));
     } else if (advice != NULL && advice->count > 0 && advice->list[0].kind == CS_ADVICE_PROCEDURE) {
@@ -154,17 +153,12 @@ static void say_score(struct cs_document *document, const struct cs_summary *sum
         cs_doc_text(document, untested ? CS_INK_DOUBT : CS_INK_GOOD,
                     FILLED(document, CS_T_SENTENCE, {"text", summary->verdict}));
     }
-    if (passed) {
-        /* A step that Windows has no command for is documented nowhere. */
-        bool what_if = cs_notices_text(report->story, report->notices, CS_NOTICE_NO_COMMAND) !=
-                       NULL;
-        enum cs_fixed_text text = count == 0 ? CS_T_FIRST_PASSED_NONE
-
-                                             : CS_T_FIRST_PASSED;
-        cs_doc_text(
-            document, summary->tone == CS_INK_GOOD ? CS_INK_GOOD : CS_INK_PLAIN,
-            FILLED(document, text, {"count", cs_doc_number(document, count)},
-                   {"more", what_if ? "" : cs_doc_fixed(document, CS_T_FIRST_DOCUMENTED_ALL)}));
+    if (passed && report->story->is_real) {
+        cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_FIRST_REAL_PASSED));
+    }
+    if (passed && count > 0) {
+        cs_doc_text(document, summary->tone == CS_INK_GOOD ? CS_INK_GOOD : CS_INK_PLAIN,
+                    FILLED(document, CS_T_FIRST_PASSED, {"count", cs_doc_number(document, count)}));
     }
 }
 
@@ -177,8 +171,7 @@ static void end_paragraph(struct cs_document *document, size_t *count)
     *count = document->count;
 }
 
-void cs_first_print(struct cs_paper *paper, const struct cs_report *report, enum cs_first_part part,
-                    const char *more)
+void cs_first_print(struct cs_paper *paper, const struct cs_report *report, enum cs_first_part part)
 {
     const struct cs_summary *summary = cs_summary_make(report);
     struct cs_document document = {
@@ -198,23 +191,13 @@ void cs_first_print(struct cs_paper *paper, const struct cs_report *report, enum
     cs_doc_services(&document, summary, paper->width);
     say_other_end(&document, summary);
     end_paragraph(&document, &count);
-    if (all && summary->delays.count == 0) { /* else the explanation says what took the time */
-        cs_screen_phases(&document, summary, to_measure(report->advice) == NULL);
-        end_paragraph(&document, &count);
-    }
     say_score(&document, summary);
     if (all) {
         say_advice(&document, summary);
-        cs_doc_text(&document, CS_INK_PLAIN, cs_doc_fixed(&document, CS_T_FIRST_HOW));
+        if (summary->delays.count == 0 && to_measure(report->advice) == NULL) {
+            cs_doc_largest_assumption(&document, summary);
+        }
+        cs_doc_text(&document, CS_INK_FAINT, cs_doc_fixed(&document, CS_T_FIRST_MORE));
     }
-    size_t begin = paper->out->length;
-    cs_bind_units(&document);
-    cs_document_print(paper, &document);
-    cs_unbind_units(paper->out, begin);
-    const char *same = cs_doc_fixed(&document, CS_T_FIRST_HOW_LONG);
-    if (all && more != NULL) {
-        cs_screen_command(paper, more, same);
-    } else if (all) {
-        cs_paper_text(paper, 2, CS_INK_PLAIN, same);
-    }
+    cs_screen_print(paper, &document);
 }

@@ -10,14 +10,8 @@ enum cs_first_part {
     CS_FIRST_ANSWER /* the verdict and the services that were interrupted */
 };
 
-/* Prints the first screen; its size does not grow with the run. `more` is the command that prints
- * the whole result; NULL: unknown. */
-void cs_first_print(struct cs_paper *paper, const struct cs_report *report, enum cs_first_part part,
-                    const char *more);
-
-/* Adds the longest phases of the outage that the summary explains, if that has ended. With
- * `to_measure`, the longest assumed one is marked. */
-void cs_screen_phases(struct cs_document *document, const struct cs_summary *summary,
-                      bool to_measure);
+/* Prints the first screen; its size does not grow with the run. */
+void cs_first_print(struct cs_paper *paper, const struct cs_report *report,
+                    enum cs_first_part part);
 
 #endif

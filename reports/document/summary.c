@@ -13,6 +13,7 @@
 #include "reports/story/cameras.h"
 #include "reports/story/control_room.h"
 #include "reports/story/infrastructure.h"
+#include "reports/story/replicas.h"
 #include "reports/story/story.h"
 #include "reports/story/until.h"
 #include "vocabulary/failure_types.h"
@@ -688,6 +689,11 @@ static const char *explanation_of(const struct cs_summary *summary)
     say_other_workstations(summary, &text);
     say_late_video(summary, &text);
     say(&text, summary->ending.text);
+    if (summary->outage != NULL && summary->ending.state != CS_FINAL_STILL_OUT &&
+        !report->story->is_real && cs_replicas_text(report->story) != NULL &&
+        cs_records_of(report->story, CS_KIND_LOSS).count == 0) {
+        say(&text, fixed(report, CS_T_REPLICA_NO_LOSS));
+    }
     return cs_text_keep(report->story->arena, &text);
 }
 
@@ -862,6 +868,17 @@ static const struct cs_summary_row *most_missed(const struct cs_summary_services
     return &services->rows[cs_row_is_loss(services->rows) ? 1 : 0];
 }
 
+static bool is_missed_alike(const struct cs_report *report, const struct cs_summary_row *one,
+                            const struct cs_summary_row *other)
+{
+    return one->served != NULL && other->served != NULL && other->target != NULL &&
+           cs_is_same_service_family(one->served->told->id, other->served->told->id) &&
+           other->target->overall == CS_VERDICT_FAIL && one->target->runs > 1 &&
+           other->target->misses == one->target->misses &&
+           cs_same_text(cs_target_limit(report, one->target),
+                        cs_target_limit(report, other->target));
+}
+
 /* That target, and how many are missed. */
 static const char *missed_of(const struct cs_summary *summary)
 {
@@ -870,7 +887,15 @@ static const char *missed_of(const struct cs_summary *summary)
         return "";
     }
     const struct cs_summary_row *row = most_missed(services);
-    const char *text = cs_target_missed(summary->report, row->target, row->name);
+    size_t servers = 0; /* that miss the same limit as often */
+    for (const struct cs_summary_row *it = services->rows; it < services->rows + services->n_rows;
+         it++) {
+        servers += is_missed_alike(summary->report, row, it) ? it->count : 0;
+    }
+    const char *text = cs_target_missed(
+        summary->report, row->target,
+        servers > row->count ? cs_summary_name(summary->report, services, row->served, servers)
+                             : row->name);
     size_t count = cs_targets_asked(services->targets, CS_VERDICT_FAIL);
     return count == 1 ? text
                       : FILLED(summary->report, CS_T_HEAD_MISSED_SEVERAL, {"text", text},

@@ -234,6 +234,10 @@ const char *cs_doc_minutes(struct cs_arena *arena, cs_time span);
  * for "Milestone XProtect Management Server". */
 const char *cs_doc_short_names(struct cs_arena *arena, const char *text);
 
+/* Services or roles by their ids: "Log in, Recording on REC1, REC2". */
+const char *cs_doc_service_names(const struct cs_report *report, const char *const *ids,
+                                 size_t count);
+
 /* A duration as cs_story_short_span has it. */
 const char *cs_doc_span(const struct cs_report *report, cs_time span);
 

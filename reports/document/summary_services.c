@@ -436,3 +436,28 @@ const char *cs_summary_still_out(const struct cs_report *report,
     }
     return cs_name_list_text(report, &names);
 }
+
+const char *cs_doc_service_names(const struct cs_report *report, const char *const *ids,
+                                 size_t count)
+{
+    const struct cs_story *story = report->story;
+    struct cs_text names = {0};
+    bool has_lists = false; /* of machines, with commas of their own */
+    for (size_t i = 1; i < count; i++) {
+        has_lists = has_lists || cs_is_same_service_family(ids[i - 1], ids[i]);
+    }
+    for (size_t i = 0; i < count; i++) {
+        const char *server = cs_service_server(ids[i]);
+        const char *workstation = cs_service_workstation(ids[i]);
+        bool goes_on = i > 0 && server != NULL && cs_service_server(ids[i - 1]) != NULL &&
+                       cs_is_same_service_family(ids[i - 1], ids[i]);
+        bool ends_servers = !goes_on && has_lists;
+        cs_text_printf(&names, "%s%s",
+                       i == 0         ? ""
+                       : ends_servers ? "; "
+                                      : ", ",
+                       goes_on ? (workstation != NULL ? workstation : server)
+                               : cs_service_name(story->arena, story->language, ids[i]));
+    }
+    return cs_text_keep(story->arena, &names);
+}

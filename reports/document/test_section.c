@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "outcome/importance.h"
-#include "reports/document/appendix.h"
 #include "reports/document/clock.h"
 #include "reports/document/spread.h"
+#include "reports/document/summary.h"
 
 /* ---- What was tested ---- */
 
@@ -129,7 +129,8 @@ static const char *sentence_of(const struct cs_document *document, const char *t
                      {"text", cs_clock_translate(document->clock, text)});
 }
 
-const char *cs_doc_sessions(const struct cs_summary *summary)
+/* The service that went on for users who were logged in; NULL: there is none. */
+static const char *sessions_of(const struct cs_summary *summary)
 {
     const struct cs_report *report = summary->report;
     for (size_t i = summary->services.interrupted; i < summary->services.count; i++) {
@@ -168,7 +169,7 @@ static void summarize(struct cs_document *document, const struct cs_summary *sum
     if (summary->services.unaffected[0] != '\0') {
         add_fact(document, CS_T_GLANCE_NEVER, CS_INK_GOOD, summary->services.unaffected);
     }
-    cs_doc_fact(document, CS_T_GLANCE_SESSIONS, cs_doc_sessions(summary));
+    cs_doc_fact(document, CS_T_GLANCE_SESSIONS, sessions_of(summary));
     if (summary->ending.text != NULL) {
         add_fact(document, CS_T_GLANCE_END,
                  summary->ending.state == CS_FINAL_STILL_OUT ? CS_INK_BAD : CS_INK_GOOD,
@@ -350,93 +351,3 @@ void cs_doc_test_section(struct cs_document *document)
 }
 
 /* ---- For the customer ---- */
-
-/* "Again at 5:00, 10:00."; NULL: it was done once. */
-static const char *repetitions_of(const struct cs_document *document, const struct cs_deed *deed)
-{
-    if (deed->count > CS_MOST_TIMES) {
-        return CS_FILLED(document->arena, document->cover->language, CS_T_APPENDIX_TIMES,
-                         {"count", cs_doc_number(document, deed->count)});
-    }
-    struct cs_text times = {0};
-    for (size_t i = 1; i < deed->count; i++) {
-        cs_text_printf(&times, "%s%s", i == 1 ? "" : ", ",
-                       cs_doc_time(document, deed->times[i]->t_us));
-    }
-    return deed->count < 2
-               ? NULL
-               : CS_FILLED(document->arena, document->cover->language, CS_T_APPENDIX_AGAIN,
-                           {"time", cs_text_keep(document->arena, &times)});
-}
-
-static void list_deeds(struct cs_document *document)
-{
-    const struct cs_story *story = document->report->story;
-    const struct cs_deeds *deeds = document->deeds;
-    const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_APPENDIX_STEP), CS_ALIGN_START, 0},
-        {cs_doc_fixed(document, CS_T_TIME), CS_ALIGN_END, 0},
-        {cs_doc_fixed(document, CS_T_APPENDIX_DEED), CS_ALIGN_START, 1}};
-    cs_doc_table(document, NULL, columns, CS_LEN(columns));
-    for (size_t i = 0; i < deeds->count; i++) {
-        const struct cs_record *first = deeds->list[i].times[0];
-        const char *again = repetitions_of(document, &deeds->list[i]);
-        struct cs_text text = {0};
-        cs_story_deed_alone(story, first, &text);
-        cs_story_command(story, first, &text);
-        cs_text_printf(&text, ".%s%s", again == NULL ? "" : " ", again == NULL ? "" : again);
-        cs_doc_add(document, cs_doc_number(document, i + 1), CS_INK_BOLD, 0);
-        cs_doc_add(document, cs_doc_time(document, first->t_us), CS_INK_PLAIN, 0);
-        cs_doc_add(document, cs_text_keep(document->arena, &text), CS_INK_PLAIN, first->seq);
-    }
-    if (cs_doc_drop_if_empty(document)) {
-        cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_TESTED_NOTHING));
-    } else if (deeds->left_out > 0) {
-        cs_doc_text(document, CS_INK_PLAIN,
-                    CS_FILLED(document->arena, story->language, CS_T_APPENDIX_MORE_STEPS,
-                              {"count", cs_doc_number(document, deeds->left_out)},
-                              {"section", cs_doc_fixed(document, CS_T_HAPPENED)}));
-    }
-}
-
-static void tell_extent(struct cs_document *document)
-{
-    const struct cs_report *report = document->report;
-    const struct cs_language *language = document->cover->language;
-    const struct cs_score failed = cs_doc_score(report->judgement, CS_VERDICT_FAIL);
-    struct cs_text text = {0};
-    CS_FILL(&text, language, CS_T_APPENDIX_PERIOD,
-            {"time", cs_doc_time(document, report->story->horizon)});
-    if (report->spread != NULL) {
-        cs_text_puts(&text, " ");
-        CS_FILL(&text, language, CS_T_APPENDIX_RUNS,
-                {"count", cs_doc_number(document, report->spread->count)});
-    }
-    if (failed.documented + failed.always == 0) {
-        cs_text_printf(&text, " %s", cs_doc_fixed(document, CS_T_APPENDIX_DOCUMENTED));
-    }
-    cs_doc_text(document, CS_INK_PLAIN, cs_text_keep(document->arena, &text));
-}
-
-void cs_doc_tested_section(struct cs_document *document)
-{
-    const struct cs_report *report = document->report;
-    cs_doc_section(document, "test",
-                   report->story->is_real ? CS_T_TEST_AND_RESULT : CS_T_APPENDIX_TESTED);
-    list_deeds(document);
-    if (report->story->is_real) {
-        cs_doc_text(document, CS_INK_PLAIN, cs_doc_answer_text(document, cs_doc_answer_of(report)));
-    } else {
-        tell_extent(document);
-    }
-    if (report->spread != NULL) {
-        cs_doc_spread_ends(document);
-    }
-    cs_doc_list(document);
-    cs_doc_add_failures(document);
-    for (size_t i = 0; i < report->notices->count; i++) {
-        const struct cs_notice *notice = &report->notices->list[i];
-        cs_doc_add(document, sentence_of(document, notice->text), CS_INK_DOUBT, notice->seq);
-    }
-    (void)cs_doc_drop_if_empty(document);
-}

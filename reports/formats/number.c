@@ -12,3 +12,12 @@ const char *cs_with_report_number(const struct cs_document *document, const char
                      is_alone ? CS_T_REPORT_NUMBER_ALONE : CS_T_REPORT_NUMBER_BEHIND,
                      {"number", cover->number}, {"text", text});
 }
+
+const char *cs_footer_notice(const struct cs_document *document)
+{
+    const char *own = cs_with_report_number(document, document->cover->confidentiality);
+    const char *note = cs_doc_fixed(document, CS_T_SIMULATED);
+    return own == NULL || own[0] == '\0'
+               ? note
+               : cs_arena_printf(document->arena, "%s \xc2\xb7 %s", note, own);
+}

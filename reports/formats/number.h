@@ -7,4 +7,8 @@
 /* "Confidential, report 2026-041". Either may be missing; NULL if both are. */
 const char *cs_with_report_number(const struct cs_document *document, const char *text);
 
+/* What every page says: that it is simulated, its confidentiality and its number. A footer that is
+ * too long loses its end, so the note is first. */
+const char *cs_footer_notice(const struct cs_document *document);
+
 #endif

@@ -506,8 +506,7 @@ static struct cs_pdf_wish wish_of(struct telling *telling)
         .created = cover->day != NULL ? cover->day : date_of(cover->date),
         .language = cover->language->code,
         .head = place_of(telling),
-        .foot = clean(telling, cs_with_report_number(telling->document, cover->confidentiality)),
-        .note = cs_doc_fixed(telling->document, CS_T_SIMULATED),
+        .foot = clean(telling, cs_footer_notice(telling->document)),
         .number = number,
         .argument = telling,
     };

@@ -166,10 +166,10 @@ void cs_report_text(struct cs_paper *paper, const struct cs_story *story,
     }
     switch (options->detail) {
     case CS_DETAIL_QUIET:
-        cs_first_print(paper, &report, CS_FIRST_ANSWER, NULL);
+        cs_first_print(paper, &report, CS_FIRST_ANSWER);
         break;
     case CS_DETAIL_NORMAL:
-        cs_first_print(paper, &report, CS_FIRST_ALL, options->more);
+        cs_first_print(paper, &report, CS_FIRST_ALL);
         break;
     case CS_DETAIL_FULL:
     case CS_DETAIL_ALL:

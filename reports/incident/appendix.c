@@ -11,12 +11,6 @@ static struct cs_column column(const struct cs_document *document, enum cs_fixed
     return (struct cs_column){cs_doc_fixed(document, title), CS_ALIGN_START, weight};
 }
 
-/* Whether it has what only specialists need: every record, and the ids of rules. */
-static bool is_full(const struct cs_incident_layout *layout)
-{
-    return layout->is_terminal || layout->summary->cover->is_full;
-}
-
 /* ---- Records ---- */
 
 static const char *writer_text(const struct cs_log_words *words, const struct cs_log_line *line)
@@ -166,22 +160,19 @@ const char *cs_incident_rule_text(const struct cs_document *document,
                                                     cs_doc_without_types(document, rule->sentence));
 }
 
-static void add_rules(const struct cs_incident_layout *layout)
+void cs_incident_add_rules(const struct cs_incident_layout *layout)
 {
     struct cs_document *document = layout->document;
     const struct cs_incident_summary *summary = layout->summary;
     const struct cs_column columns[] = {column(document, CS_T_VERDICT, 0),
-                                        is_full(layout) ? column(document, CS_T_RULE, 0)
-                                                        : column(document, CS_T_OUTCOME, 1),
+                                        column(document, CS_T_RULE, 0),
                                         column(document, CS_T_OUTCOME, 1)};
     cs_doc_section(document, "verdicts", CS_T_INCIDENT_RULES);
     cs_doc_text(document, CS_INK_PLAIN, summary->rules_text);
-    cs_doc_table(document, NULL, columns, CS_LEN(columns) - !is_full(layout));
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t i = 0; i < summary->n_rules; i++) {
         cs_doc_add_verdict(document, summary->rules[i]->verdict, 0);
-        if (is_full(layout)) {
-            cs_doc_add(document, summary->rules[i]->rule->id, CS_INK_PLAIN, 0);
-        }
+        cs_doc_add(document, summary->rules[i]->rule->id, CS_INK_PLAIN, 0);
         cs_doc_add(document, cs_incident_rule_text(document, summary->rules[i]), CS_INK_PLAIN, 0);
     }
     (void)cs_doc_drop_if_empty(document);
@@ -273,12 +264,10 @@ void cs_incident_add_appendix(const struct cs_incident_layout *layout)
         cs_doc_section(document, "outages", CS_T_OUTAGES);
         cs_incident_add_roles(layout, layout->is_terminal ? CS_DOC_MOST_LINES : ON_PAPER);
     }
-    if (is_full(layout)) {
-        add_happened(layout);
-    }
+    add_happened(layout);
     add_events(layout);
     if (layout->summary->rules_text != NULL) {
-        add_rules(layout);
+        cs_incident_add_rules(layout);
     }
     cs_doc_section(document, "files", CS_T_INCIDENT_FILES);
     cs_doc_set_more(document, layout->summary->zone);

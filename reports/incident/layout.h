@@ -35,6 +35,7 @@ void cs_incident_add_limits(const struct cs_incident_layout *layout);
 /* ---- appendix.c ---- */
 
 /* The sections to look things up in: records, Windows events, rules, files. */
+void cs_incident_add_rules(const struct cs_incident_layout *layout);
 void cs_incident_add_appendix(const struct cs_incident_layout *layout);
 void cs_incident_add_terms(const struct cs_incident_layout *layout);
 

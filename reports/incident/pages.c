@@ -1,5 +1,5 @@
 /* The report of an incident. First what was affected, why and when; then what happened, and how
- * much of that is certain; then the appendix. */
+ * much of that is certain; on request the appendix. */
 #include "reports/incident/replay.h"
 
 static void add_timeline(const struct cs_incident_layout *layout)
@@ -34,7 +34,10 @@ struct cs_document *cs_incident_document(const struct cs_incident_summary *summa
     }
     cs_incident_add_certainty(&layout);
     cs_incident_add_limits(&layout);
-    if (!summary->cover->is_short) {
+    if (summary->n_failed > 0 && !cs_has_appendix(summary->cover)) {
+        cs_incident_add_rules(&layout);
+    }
+    if (cs_has_appendix(summary->cover)) {
         cs_doc_part(document, cs_doc_fixed(document, CS_T_LEAD_APPENDIX));
         cs_incident_add_appendix(&layout);
         cs_incident_add_terms(&layout);

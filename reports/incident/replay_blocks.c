@@ -2,7 +2,7 @@
 #include "reports/document/advice.h"
 #include "reports/incident/replay.h"
 
-enum { SCREEN_ROWS = 8, SCREEN_READINGS = 4, PAGE_ROWS = 16 };
+enum { SCREEN_ROWS = 6, SCREEN_READINGS = 4, PAGE_ROWS = 16 };
 
 static enum cs_ink ink_of(enum cs_replay_outcome outcome)
 {
@@ -21,8 +21,8 @@ static enum cs_ink ink_of_row(const struct cs_replay_row *row)
                                                                                     : CS_INK_BAD;
 }
 
-/* How much a row matters, from 0: where the two part, and the end; what differs; what happens to
- * nodes and roles; and last, the resources that come online as simulated. */
+/* How much a row matters, from 0: where the two part, and the end; what differs; what else happens
+ * to nodes and roles; and last, single resources. */
 enum { RANKS = 4 };
 
 static int rank_of(const struct cs_replay_trial *trial, const struct cs_replay_row *row)
@@ -31,7 +31,7 @@ static int rank_of(const struct cs_replay_trial *trial, const struct cs_replay_r
         return 0;
     }
     const bool differs = row->verdict >= CS_REPLAY_EARLIER && row->verdict != CS_REPLAY_UNCONFIRMED;
-    return (row->type == CS_MILESTONE_RESOURCE_ONLINE ? 2 : 1) + !differs;
+    return row->type == CS_MILESTONE_RESOURCE_ONLINE ? 3 : 1 + !differs;
 }
 
 /* Marks at most `*count` rows of the first `ranks`, and sets it to their number. */

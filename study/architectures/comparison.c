@@ -53,6 +53,23 @@ static double patching_of(struct cs_arena *arena, const struct cs_built_way *bui
     return own == NULL ? 0.0 : own->downtime_us.value;
 }
 
+/* Another way may have a setting only because it needs it, and so look better than it is. */
+static void find_reserve(struct cs_found_way *it)
+{
+    const double least_share = 0.1;
+    struct cs_way *way = &it->built.way;
+    const struct cs_goals *goals = &it->search->evaluator->goals;
+    for (size_t s = 0; s < goals->n_subjects; s++) {
+        if (cs_is_same_service_family(goals->subjects[s].id, way->service->subject)) {
+            double share = 0;
+            const struct cs_upgrade *best = cs_search_reserve(it->search, it->set, s, &share);
+            way->reserve = share >= least_share ? best : NULL;
+            way->reserve_us = share * way->service->downtime_us.value;
+            return;
+        }
+    }
+}
+
 /* False when the user interrupted it. */
 static bool complete(struct cs_arena *arena, struct cs_found_way *it,
                      const struct cs_workers *workers)
@@ -88,12 +105,15 @@ static struct cs_compared compare_years(struct cs_arena *arena, struct cs_ways *
 }
 
 /* The result's pointers to ways move to its own list. */
-static void list_ways(struct cs_arena *arena, const struct cs_ways *ways)
+static void list_ways(struct cs_arena *arena, struct cs_ways *ways)
 {
     struct cs_architectures *result = ways->result;
     struct cs_way *list = CS_NEW_ARRAY(arena, struct cs_way, CS_WAYS);
     for (size_t i = 0; i < ways->count; i++) {
         const struct cs_way *way = &ways->found[i].built.way;
+        if (way == result->choice && ways->found[i].search != NULL) {
+            find_reserve(&ways->found[i]);
+        }
         list[i] = *way;
         result->choice = result->choice == way ? &list[i] : result->choice;
         result->unpriced = result->unpriced == way ? &list[i] : result->unpriced;

@@ -177,6 +177,8 @@ static bool search_in(struct finding *f, struct cs_found_way *it)
         cs_way_change(f->arena, &it->built, best->changes);
         cs_way_quote(f->arena, &it->built, search->design, f->ways->own->design, &f->wishes);
         it->base = it->built.way.price;
+        it->search = search;
+        it->set = best->set;
         set_figures(f, it, best->combination, best->evaluation);
     }
     return best != NULL;
@@ -212,6 +214,8 @@ static bool finish_present(struct finding *f, const struct cs_confirmed *answer)
                                  &own->evaluator->plan.workers);
     }
     if (evaluation != NULL) {
+        it->search = f->ways->own;
+        it->set = answer->set;
         set_figures(f, it, answer->combination, evaluation);
     }
     return evaluation != NULL;

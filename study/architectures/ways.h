@@ -11,7 +11,9 @@ struct cs_found_way {
     struct cs_built_way built;
     struct cs_price base;                   /* of the way without changes */
     const struct cs_evaluation *evaluation; /* of its best design; NULL: it had no chance */
-    struct cs_design_cases cases;           /* of that */
+    struct cs_search *search;               /* that found it, as this set of its upgrades */
+    cs_upgrade_set set;
+    struct cs_design_cases cases; /* of that */
 };
 
 struct cs_ways {

@@ -38,11 +38,7 @@ void cs_operators_try(const struct cs_search *search, cs_upgrade_set set,
         const struct cs_screened *moved = cs_search_try(search, set, change);
         if (moved != NULL) {
             const double *const values[2] = {cs_screened_of(search, set)->values, moved->values};
-            weigh(
-                search, values,
-                (struct cs_operator_case){
-                    .assumption = cs_operators_assumption(search->arena, design), .domain = place},
-                assessment);
+            weigh(search, values, (struct cs_operator_case){.domain = place}, assessment);
         }
     }
 }

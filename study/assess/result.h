@@ -85,7 +85,6 @@ struct cs_doubt_case {
 
 /* A place of the operators that changes the answer, where the design gives them none. */
 struct cs_operator_case {
-    const char *assumption;     /* sentences: that the place is unknown, and how to give it */
     const char *domain;         /* "Room B" */
     size_t subject;             /* that suffers, with the steps */
     const struct cs_goal *goal; /* NULL: there are no targets */

@@ -252,3 +252,32 @@ const struct cs_confirmed *cs_search_best(struct cs_search *search)
         }
     }
 }
+
+const struct cs_upgrade *cs_search_reserve(struct cs_search *search, cs_upgrade_set set,
+                                           size_t subject, double *share)
+{
+    if (search->space == NULL) {
+        return NULL;
+    }
+    cs_upgrade_set sets[CS_UPGRADES_MAX + 1] = {set};
+    size_t count = 1;
+    for (cs_upgrade_set left = search->problem.upgrades & ~set; left != 0; left &= left - 1) {
+        const size_t upgrade = cs_first_upgrade(left);
+        sets[count] = set | cs_only(upgrade);
+        count += search->upgrades->list[upgrade].price.purchases == 0;
+    }
+    cs_space_evaluate(search->space, sets, count);
+    const struct cs_screened *base = cs_screened_of(search, set);
+    const double before = base == NULL ? 0 : base->combination->downtimes[subject].value;
+    const struct cs_upgrade *best = NULL;
+    for (size_t i = 1; before > 0 && i < count; i++) {
+        const struct cs_screened *it = cs_screened_of(search, sets[i]);
+        const double saved = it == NULL ? 0
+                                        : 1 - it->combination->downtimes[subject].value / before;
+        if (saved > (best == NULL ? 0 : *share)) {
+            best = &search->upgrades->list[cs_first_upgrade(sets[i] & ~set)];
+            *share = saved;
+        }
+    }
+    return best;
+}

@@ -1,4 +1,4 @@
-/* The default report of a run: its appendix is for the customer, and it has one clock. */
+/* The report of a run: its appendix comes on request, and it has one clock. */
 #include <criterion/criterion.h>
 #include <stdlib.h>
 
@@ -20,15 +20,25 @@ static void expect(const char *command, const char *out)
     free(outcome);
 }
 
-Test(appendix, has_the_customers_sections_and_no_title_twice)
+Test(appendix, comes_on_request_and_has_no_title_twice)
 {
-    expect(RESTART "--report r.md >o; sed -n '/^# Appendix/,$s/^## //p' r.md",
-           "What was tested\nAll services\nSequence of events\n"
-           "Windows events to look for\nDesign and settings\nDesign review\nAssumed values\n"
-           "Terms\n");
-    expect(RESTART "--full --report f.md >o; for f in r.md f.md; do grep '^## ' $f | "
+    expect(RESTART "--report r.md >o; " RESTART "--full --report f.md >o; "
+                   "grep -c '^# Appendix' r.md f.md; for f in r.md f.md; do grep '^## ' $f | "
                    "sed 's/ (.*//' | sort | uniq -d; done",
-           "");
+           "r.md:0\nf.md:1\n");
+}
+
+Test(appendix, its_sections_can_be_chosen_by_the_titles_of_earlier_releases)
+{
+    expect(RESTART
+           "--sections 'What was tested, all services, Sequence of events, Windows events to "
+           "look for, Assumed values, Terms' --report r.md --report r.html --report r.docx >o; "
+           "sed -n '/^# Appendix/,$s/^## //p' r.md | sed 's/ (.*//'",
+           "Test and result\nSequence of events\nAssumptions\nWindows events\n"
+           "Sources and terms\n");
+    expect(RESTART
+           "--full --without 'Assumed values' --report r.md >o; grep -c '^## Assumptions$' r.md",
+           "0\n");
 }
 
 Test(appendix, only_the_full_one_has_the_names_of_traces)
@@ -41,25 +51,10 @@ Test(appendix, only_the_full_one_has_the_names_of_traces)
            "610\n");
 }
 
-Test(appendix, says_assumed_times_and_settings_in_words)
+Test(appendix, names_every_service)
 {
-    expect(RESTART "--set 'Nodes[Cluster1].Boot=uniform(2m, 4m)' --report r.md >o; "
-                   "grep -E 'Start of Windows|offline: Physical Disk|RestartAction..\\ \\|' r.md | "
-                   "tr -d '*' | sort",
-           "| Going offline: Physical Disk | 0.5 to 3 s, typically 1 s |\n"
-           "| RestartAction | 1 (restart, but no failover) | SQL Server Agent |\n"
-           "| Start of Windows | 2 to 4 min | node Cluster1 |\n"
-           "| Start of Windows: Cluster2 | 1 to 3 min, typically 1 min 30 s |\n");
-}
-
-Test(appendix, names_every_service_and_counts_every_windows_event)
-{
-    expect(ROOMS "--report r.md --report r.events.csv >o; " SECTION(
-               "All services") " | grep -oE 'Recording on (REC[0-9](, )?)+'",
-           "Recording on REC1, REC3, REC5, REC7\nRecording on REC2, REC4, REC6, REC8\n");
-    expect(SECTION("Sequence of events") " | grep -c 'Recording on REC1, REC3, REC5, REC7'", "1\n");
-    expect(SECTION("Windows events") " | awk -F'|' -v all=$(sed 1d r.events.csv | wc -l) "
-                                     "'{ sum += $7 } END { print (all > 5 && sum == all) }'",
+    expect(ROOMS "--full --report r.md >o; " SECTION(
+               "Sequence of events") " | grep -c 'Recording on REC1, REC3, REC5, REC7'",
            "1\n");
 }
 

@@ -238,8 +238,8 @@ Test(architectures, assess_changes_it_if_that_is_cheaper)
     expect(CLUSTER ASSESS MIRROR_ONLY "--price architecture:failover-pair=6000 " OTHER, 0,
            "[\"reachable\",\"failover-pair\",\"cheaper\",\"EUR 6,000\"]");
     expect(ASSESS MIRROR_ONLY
-           "--price architecture:failover-pair=6000 --json | jq .summary.headline",
-           0, "But another architecture costs less.");
+           "--price architecture:failover-pair=6000 --json | jq .summary.sentence",
+           0, "Another architecture costs less.");
     expect(ASSESS MIRROR_ONLY "--price architecture:failover-pair=20000 " OTHER, 0,
            "[\"reachable\",\"availability-group\",\"unpriced\",null]");
 }

@@ -95,9 +95,9 @@ Test(assess, footage_that_is_not_recorded_is_not_destroyed)
     expect("@ init design d.json --template xprotect >o; @ assess d.json --years 1 --jobs "
            "1 " ONLY_STANDBY
            "--target 'Recording=data loss 5m' --json | jq -r '.summary | .sentence, "
-           ".targets[0].before' | grep -o -e 'all data' -e 'prevent footage from' -e 'until "
+           ".targets[0].before' | grep -o -e 'all data'  -e 'until "
            "repair'",
-           0, "prevent footage from\nuntil repair\n");
+           0, "until repair\n");
 }
 
 Test(assess, each_step_has_a_figure_for_each_target_as_given)
@@ -149,9 +149,9 @@ Test(assess, a_limit_that_is_narrowly_missed_says_by_how_much_and_how_often)
     expect(DESIGN "for limit in 1s 2s; do @ assess d.json --years 1 --jobs 1 " FEW
                   "--target \"App=node $limit\" --json >$limit; done; "
                   "jq .before.targets[0].value_us.value 1s 2s | uniq | wc -l; "
-                  "jq -r .summary.remaining 1s | grep -c 'together exceed the limit .* year.*: .* "
-                  "s too much[.]$'",
-           0, "1\n1\n");
+                  "jq -r '.summary | .remaining, .targets[0].before' 1s | "
+                  "grep -c -e 'is exceeded .* year.*, by ' -e '^Missed: .* s'",
+           0, "1\n2\n");
 }
 
 #define PRICES "--price 'switch=EUR 2,500' --price 'monitoring=EUR 4,000' --target App=99.992% "
@@ -164,10 +164,10 @@ Test(assess, a_budget_buys_the_best_that_fits_and_names_what_more_would_buy)
            0,
            "[\"out of reach\",0,650000]\n[\"out of "
            "reach\",250000,650000]\n[\"reachable\",650000,null]\n");
-    expect("jq .budget.next.price.cents 0; jq -r '.summary | .headline, .budget' 'EUR 3,000' | "
+    expect("jq .budget.next.price.cents 0; jq -r '.summary | .headline, .blocks' 'EUR 3,000' | "
            "grep -o "
-           "-e 'out of reach for EUR 3,000' -e 'notably better one costs' -e 'may not fit'",
-           0, "250000\nout of reach for EUR 3,000\nnotably better one costs\n");
+           "-e 'out of reach for EUR 3,000' -e '\"EUR 6,500' -e 'may not fit'",
+           0, "250000\nout of reach for EUR 3,000\n\"EUR 6,500\n");
     expect(ASSESS "--target App=99.992% --budget 3000 --json | jq -r .summary.budget | grep -o "
                   "'may not fit.*'",
            0, "may not fit: switch:Public.\n");
@@ -184,11 +184,14 @@ Test(assess, a_budget_buys_the_best_that_fits_and_names_what_more_would_buy)
 
 Test(assess, a_target_that_another_use_of_the_budget_meets_is_not_out_of_reach)
 {
-    expect(TWO_CHANGES "--target Recording=99.99% --price standby=7000 --price controller=6000 "
-                       "--budget 7000 >a; jq -c '[.instead[].changes]' a; "
-                       "jq -r '.summary | .headline, .sentence' a | grep -o -e 'out of reach' "
-                       "-e 'cannot be met as well' -e 'for 6,000, the target of log-in'",
-           0, "[[\"controller\"],null]\ncannot be met as well\nfor 6,000, the target of log-in\n");
+    expect(TWO_CHANGES
+           "--target Recording=99.99% --price standby=7000 --price controller=6000 "
+           "--budget 7000 >a; jq -c '[.instead[].changes]' a; "
+           "jq -r '.summary | .headline, (.blocks[].rows[]? | map(.text) | join(\"; \"))' a | "
+           "grep -e 'out of reach' -e Instead",
+           0,
+           "[[\"controller\"],null]\nInstead of change 1: Add a second storage controller, with "
+           "MPIO; 6,000; 1 of 2\n");
 }
 
 Test(assess, a_step_that_only_an_outage_limit_needs_says_so)
@@ -246,7 +249,7 @@ Test(assess, the_screen_has_the_warnings_and_assumptions_that_decide)
     expect("for set in Title=Unplaced 'Computers[OPS1].FaultDomain=Room C'; do @ assess d.json "
            "--years 10 --jobs 1 --target 'Log in=room 10m' "
            "--set \"$set\" --json | jq '.summary.operators | tostring | "
-           "test(\"OPS1.*operators in Room A, log-in would miss\")'; done",
+           "test(\"no place.*operators in Room A, log-in would miss\")'; done",
            0, "true\nfalse\n");
 }
 
@@ -353,7 +356,7 @@ Test(assess, a_step_that_harms_a_target_says_so)
                        "--try 'Trade: Cluster.SameSubnetThreshold=5; "
                        "Failures.ServiceHang.Repair=20h' --width 1000 >o; "
                        "cat o r.md | grep -c 'Drawback: Role App has more downtime per year'",
-           0, "2\n");
+           0, "3\n");
 }
 
 Test(assess, the_saved_design_has_the_printed_downtime_and_needs_no_change)
@@ -396,7 +399,7 @@ Test(assess, the_test_plan_passes_as_a_scenario_anywhere)
 Test(assess, only_the_documents_plan_is_for_the_recommended_design_unless_told)
 {
     expect(DESIGN ASSESS FEW "--target App=99.992% --report r.md --report r.json --test-plan t.md "
-                             "--conclusion Order.",
+                             "--conclusion Order. --full",
            1, "It tests the present design.");
     expect("grep -c 'Do not run it before' r.md t.md; "
            "grep -c 'plan is for the design as it is' t.md; grep -c '^Order' t.md r.md; "

@@ -78,42 +78,14 @@ Test(first_run, so_is_a_cluster_of_64_nodes_with_long_names)
     cr_expect_eq(check_screens(command, MOST_LINES + USUAL_LINES), 3);
 }
 
-/* The lengths of the longest outage's phases, "1 min 18 s  assumed  start: ...", in seconds. */
-static int sum_of_phases(const char *screen)
+Test(first_run, names_the_largest_assumption_unless_something_else_took_the_time)
 {
-    int sum = 0;
-    const char *line = strstr(screen, "utage of ");
-    cr_assert_not_null(line, "%s", screen);
-    for (line = strstr(line, ":\n") + 2; *line == ' '; line = strchr(line, '\n') + 1) {
-        int count = 0;
-        char unit[8];
-        int length = 0;
-        for (const char *at = line; sscanf(at, " %d %7s%n", &count, unit, &length) == 2 &&
-                                    (strcmp(unit, "min") == 0 || strcmp(unit, "s") == 0);
-             at += length) {
-            sum += strcmp(unit, "min") == 0 ? 60 * count : count;
-        }
-    }
-    return sum;
-}
-
-Test(first_run, phases_add_up_to_the_outage)
-{
-    static const struct {
-        const char *name, *total;
-        int seconds;
-    } runs[] = {{"xp-owner-power-loss", "(2 min 1 s):", 121},
-                {"node-restart", "(1 min 9 s):", 69},
-                {"owner-power-loss", "(1 min 14 s):", 74}};
-    for (size_t i = 0; i < sizeof runs / sizeof *runs; i++) {
-        char command[256];
-        (void)snprintf(command, sizeof command,
-                       "@ run " CS_SOURCE_DIR "/scenarios/%s.json --runs 10", runs[i].name);
-        struct outcome *outcome = shell(command);
-        cr_expect_not_null(strstr(outcome->out, runs[i].total), "%s", outcome->out);
-        cr_expect_eq(sum_of_phases(outcome->out), runs[i].seconds, "%s", outcome->out);
-        free(outcome);
-    }
+    struct outcome *outcome = shell(
+        "for s in xp-owner-power-loss xp-six-hour-threshold; do @ run " CS_SOURCE_DIR
+        "/scenarios/$s.json --runs 1 --width 200 | grep '^Largest'; done");
+    cr_expect_str_eq(outcome->out, "Largest assumption: 1 min 18 s (start: Management Server on "
+                                   "Cluster2). Measure it first.\n");
+    free(outcome);
 }
 
 /* What a screen has room for must not depend on the folder of its files. */

@@ -19,14 +19,11 @@ static void expect(const char *command, const char *out)
     free(outcome);
 }
 
-Test(misreading, retries_are_told_twice_and_late_video_is_no_short_outage)
+Test(misreading, late_video_is_no_short_outage)
 {
     expect(INIT ">o; " RUN "--fault 'FailDisk Data' --until 5h " FIND
-                "-e '[*]stops after 3 h' -e 'retries Data Disk automatically' -e 'steps repeat' "
-                "-e 'assumed to keep its data' | LC_ALL=C sort | uniq -c | tr -s ' '",
-           " 2 *stops after 3 h\n 1 assumed to keep its data\n 2 retries Data Disk automatically\n "
-           "2 steps repeat\n");
-    expect(RUN "--fault 'FailDisk Data' --until 5h --full " FIND "'steps repeat'", "");
+                "-e '[*]stops after 3 h' -e 'assumed to keep its data'",
+           "*stops after 3 h\nassumed to keep its data\n");
 }
 
 Test(misreading, the_other_control_room_goes_on)
@@ -57,7 +54,7 @@ Test(misreading, a_single_server_has_no_cluster)
 {
     expect(INIT "--nodes SRV >o; " RUN "--fault 'Crash SRV' " FIND
                 "-E 'SRV is a single server|Unused|Spare|[Qq]uorum|(real|simulated) cluster'",
-           "SRV is a single server\nSRV is a single server\n");
+           "SRV is a single server\n");
 }
 
 Test(misreading, a_comparison_names_missed_targets_new_parts_and_all_takeovers)
@@ -81,11 +78,13 @@ Test(misreading, no_text_refers_to_a_section_that_is_left_out)
 
 Test(misreading, measured_and_mixed_durations_are_in_words)
 {
-    expect(INIT ">o; " RUN "--fault 'Crash N1' --set 'Nodes[N1].Boot=empirical(2m, 1m, 3m)' "
-                "--set 'Nodes[N2].Boot=mixture(0.9 uniform(1m, 2m), 0.1 1h)' " FIND
-                "'Start of Windows.. | [^|]*'",
-           "Start of Windows** | 1 to 3 min (3 measurements) \n"
-           "Start of Windows** | 1 to 2 min in 90 % of the cases; 1 h in 10 % of the cases \n");
+    expect(INIT ">o; @ campaign d.json --years 2 --report r.md "
+                "--set 'Failures.ServiceHang.Repair=empirical(2m, 1m, 3m)' "
+                "--set 'Failures.BadUpdate.Repair=mixture(0.9 uniform(1m, 2m), 0.1 1h)' " FIND
+                "-e '1 to 3 min (3 measurements)' "
+                "-e '1 to 2 min in 90 % of the cases; 1 h in 10 % of the cases' | sort -u",
+           "1 to 2 min in 90 % of the cases; 1 h in 10 % of the cases\n"
+           "1 to 3 min (3 measurements)\n");
 }
 
 #define TWO_SITES INIT "--sites 2 --control-room A --recording-servers 12 --standby-pool 2 >o; "

@@ -40,7 +40,7 @@ Test(no_cluster_results, rates_of_nodes_apply_to_the_management_servers)
 {
     expect_of_both(CAMPAIGN HARDWARE TIMES_OF("ComputerHardware of B"), 0, "2y\n3h");
     expect_of_both(CAMPAIGN HARDWARE TIMES_OF("ComputerHardware of REC1"), 0, "exponential(10y)");
-    expect_of_both(CAMPAIGN " --set Failures.Updates.Every=28d", 0, "planned computer update (B)");
+    expect_of_both(CAMPAIGN " --set Failures.Updates.Every=28d", 0, "Planned computer update (B)");
 }
 
 Test(no_cluster_results, rates_of_computers_take_precedence_by_member)

@@ -182,7 +182,7 @@ Test(outputs, a_result_replaces_an_earlier_one)
            "run.end");
     expect("echo old >old.md; @ campaign designs/d.json --years 9 --report old.md >/dev/full; "
            "cat old.md",
-           0, "availability");
+           0, "Availability");
     /* A campaign's JSON has a member "design", and is no scenario. */
     expect("for i in 1 2; do @ campaign designs/d.json --years 9 --report c.json || exit; done", 0,
            "Report: c.json");

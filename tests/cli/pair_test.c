@@ -111,7 +111,7 @@ Test(pair_story, says_what_is_at_risk)
 Test(pair_story, phases_rest_on_the_settings_of_the_pair)
 {
     static const struct row rows[] = {
-        {POWER_LOSS, "assumed  SQL Server start: MS2 starts SQL Server"},
+        {POWER_LOSS, "Largest assumption: "},
         {POWER_LOSS " --details", "HeartbeatTimeout 30s (default"},
         {SQL_CRASH " --details", "ProcessPollInterval 30s (assumed"},
         {FAULT("Crash MS2") " --assumptions", "CopyRate"},

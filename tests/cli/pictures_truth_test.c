@@ -81,7 +81,7 @@ Test(true_pictures, say_why_a_failover_recording_server_is_unavailable)
 Test(true_pictures, the_line_of_a_target_strikes_through_no_label_of_the_cost_chart)
 {
     expect_output("@ init design d.json --template sql --target 'SQL Server=99.988%' >t; "
-                  "@ assess d.json --years 100 --jobs 1 --report r.html >t; "
+                  "@ assess d.json --years 100 --jobs 1 --full --report r.html >t; "
                   "awk -F'[\" L]+' '/class=\"curve_2\"/ { line = $4 } "
                   "/class=\"figure/ { away = $5 - 4 - line; labels++; struck += away * away < 36 } "
                   "END { print (line > 0 && labels > 1 ? struck \" struck\" : \"no chart\") }' "

@@ -36,7 +36,8 @@ Test(real_trace, one_made_by_hand_claims_no_simulation_and_no_end_of_an_outage)
 {
     EXPECT("@ judge " BY_HAND, 0, "the trace ends after 20 s, without its return",
            "20 s, end unknown", "No quorum on ALDER", "prove no violation");
-    EXPECT("@ judge " BY_HAND " --details >a.txt && @ report " BY_HAND " -o a.md -o a.log >out && "
+    EXPECT("@ judge " BY_HAND " --details >a.txt && @ report " BY_HAND
+           " --full -o a.md -o a.log >out && "
            "! cat a.txt a.md a.log | grep -iE 'simulat|seed|would log|assumed values|milestone|"
            "guide|the run|this run|as documented|in 0 h|Windows Server|does not retry' && cat a.md",
            0, "| Cluster | 2 nodes |", "The trace records no Windows events.");
@@ -50,7 +51,7 @@ Test(real_trace, an_imported_one_to_which_no_rule_applies_is_undecided)
         4, "Nothing was checked");
     EXPECT("@ judge t.jsonl --json", 4, "\"exit\":4");
     EXPECT("@ judge t.jsonl --rules", 4, "do not show the situation");
-    EXPECT("@ report t.jsonl -o a.md >out && ! grep 'no violation' a.md && cat a.md", 0,
+    EXPECT("@ report t.jsonl --full -o a.md >out && ! grep 'no violation' a.md && cat a.md", 0,
            "Nothing was checked");
 }
 

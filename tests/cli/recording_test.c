@@ -101,7 +101,7 @@ Test(recording, a_standby_hands_back_after_the_management_server_has_changed_its
 {
     expect(INIT "--sites 2 --hot-standbys 1 && @ run d.json --runs 10 --width 400 --fault "
                 "'PowerLoss REC1' --fault 'PowerLoss N1 after 5s' --fault 'PowerOn REC1 after 30s'",
-           0, "behaved as documented");
+           0, "All services recovered");
 }
 
 Test(recording, an_isolated_host_answers_no_poll)
@@ -240,7 +240,7 @@ Test(recording, cards_are_bought_only_where_the_protection_falls_short)
     static const char *const texts[] = {
         "each of 200 cameras, those on REC2, REC3",
         "misses its limit narrowly",
-        "Change, and largest loss in a single failure",
+        "Largest loss in",
         "Hot standby FOREC1",
         "Cold standby; Edge Storage for 5 d",
         "A takeover by a cold standby is assumed to take 16 s to 1 min 15 s"};

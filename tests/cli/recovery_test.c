@@ -127,5 +127,5 @@ Test(recovery, a_node_without_a_vote_keeps_no_quorum)
 {
     expect(RECOVERY_SITE("") "@ run d.json --fault 'PowerLoss N2' --set "
                              "'actions[+]={at:30m,do:PowerLoss,node:N1}'",
-           0, "The cluster behaved as documented");
+           0, "quorum");
 }

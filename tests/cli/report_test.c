@@ -27,8 +27,8 @@ Test(report, every_format_is_the_same_from_the_run_and_from_its_trace)
         "[^D]/!d}' -e '/^$/d' $1; "
         "}; @ run " SCENARIO " --trace a.jsonl >/dev/null; "
         "for e in md html csv outages.csv events.csv log xml json jsonl; do "
-        "@ run " SCENARIO " --quiet --runs 1 --report run.$e >/dev/null; "
-        "@ report a.jsonl -o trace.$e; common run.$e >a; common trace.$e >b; "
+        "@ run " SCENARIO " --quiet --runs 1 --full --report run.$e >/dev/null; "
+        "@ report a.jsonl --full -o trace.$e; common run.$e >a; common trace.$e >b; "
         "[ -s a ] && cmp a b && echo $e; done; grep -c 'Design review' run.md");
     cr_expect_str_eq(outcome->out,
                      "md\nhtml\ncsv\noutages.csv\nevents.csv\nlog\nxml\njson\njsonl\n1\n", "%s%s",

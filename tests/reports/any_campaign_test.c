@@ -106,7 +106,7 @@ Test(sizing, the_first_screen_does_not_grow_with_the_result)
             cr_expect_leq(count_in(out.bytes, "\n"), most, "%zu lines:\n%s",
                           count_in(out.bytes, "\n"), out.bytes);
             check_lines(out.bytes, 80);
-            const char *last = "\n  clustersim campaign made.json --details\n";
+            const char *last = "\nMore: --details, --report FILE.pdf\n";
             cr_expect(out.length > strlen(last) &&
                       strcmp(out.bytes + out.length - strlen(last), last) == 0);
             cs_text_free(&out);

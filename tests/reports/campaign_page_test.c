@@ -17,7 +17,7 @@ static const struct made_sizing usual = {
 /* Markdown, up to the appendix. */
 static struct cs_text first_page(const struct cs_sizing_result *result)
 {
-    const struct cs_cover cover = {.language = cs_language_find("en")};
+    const struct cs_cover cover = {.language = cs_language_find("en"), .is_full = true};
     struct cs_text text = {0};
     cr_assert(cs_sizing_markdown(result, &cover, NULL, &text, NULL));
     char *appendix = strstr(text.bytes, "\n# Appendix\n");
@@ -56,13 +56,12 @@ Test(campaign_page, the_most_important_missed_target_is_the_headline)
     set_target(sizing, 0, 103 * MINUTE, CS_TARGET_MISSED);
     set_target(sizing, 1, 17 * MINUTE, CS_TARGET_MISSED);
     set_target(sizing, 2, 500 * MINUTE, CS_TARGET_MET);
-    EXPECT_PAGE(
-        sizing, "**Log-in misses its target of 99.9804 % by 10 min of downtime per year.**",
-        " Also missed: Configuration.", "\n## 2 of 3 targets missed (",
-        "| **Missed by 10 min** |\n| **Configuration** | **99.9968 % (17 min)** | **57 min** "
-        "| 10 min to 5 h | **Missed by 40 min** |\n| Live and playback | ",
-        "\n| Events and alarms | 99.9049 % (8 h 20 min) | **38 min** | 10 min to 5 h | Met |\n",
-        "\nDot: downtime. Line: target.");
+    EXPECT_PAGE(sizing, "**Log-in misses its target of 99.9804 % by 10 min of downtime per year.**",
+                " Also missed: Configuration.", "\n## 2 of 3 targets missed (",
+                "| **Missed by 10 min** |\n| **Configuration** | **99.9968 %** | **57 min** "
+                "| 10 min to 5 h | **Missed by 40 min** |\n| Live and playback | ",
+                "\n| Events and alarms | 99.9049 % | **38 min** | 10 min to 5 h | Met |\n",
+                "\nDot: downtime. Line: target.");
     cs_arena_free(arena);
 }
 
@@ -124,7 +123,7 @@ Test(campaign_page, has_five_causes_and_the_others)
     struct cs_arena *arena = cs_arena_new(ARENA);
     const struct cs_sizing_result result = {.sizing = made_sizing(arena, &usual)};
     struct cs_text text = first_page(&result);
-    const char *at = strstr(text.bytes, "\n| Cause | ");
+    const char *at = strstr(text.bytes, "\n| Causes of downtime: Log in | ");
     cr_assert_not_null(at, "%s", text.bytes);
     at = strchr(strchr(at + 1, '\n') + 1, '\n') + 1;
     int rows = 0;

@@ -295,7 +295,7 @@ Test(campaign_summary, a_saving_has_one_figure)
                                  NULL));
     cs_print_sizing_comparison(&(struct cs_paper){.out = &text, .width = CS_PAPER_WIDEST}, all,
                                CS_DETAIL_FULL);
-    cr_expect_geq(count_in(text.bytes, "4 h 6 min"), 8, "%s", text.bytes);
+    cr_expect_geq(count_in(text.bytes, "4 h 6 min"), 6, "%s", text.bytes);
     cr_expect_eq(count_in(text.bytes, "4 h 5 min"), 0, "%s", text.bytes);
     cs_text_free(&text);
 }

@@ -17,7 +17,7 @@ static const struct made_sizing usual = {
 static struct cs_text first_page(const struct cs_sizing_comparison *comparison)
 {
     const struct cs_sizing_result result = {.comparison = comparison};
-    const struct cs_cover cover = {.language = cs_language_find("en")};
+    const struct cs_cover cover = {.language = cs_language_find("en"), .is_full = true};
     struct cs_text text = {0};
     cr_assert(cs_sizing_markdown(&result, &cover, NULL, &text, NULL));
     char *appendix = strstr(text.bytes, "\n# Appendix\n");
@@ -53,7 +53,7 @@ Test(comparison_page, the_headline_says_what_the_better_one_saves)
     struct cs_sizing_comparison *comparison = made_comparison(arena, &usual, 2);
     EXPECT_PAGE(comparison,
                 "**Design B (two nodes) saves 15 h 7 min of downtime per year for log-in.**\n",
-                "| Log in | 17 h | 1 h 53 min |", "| **15 h 7 min less** |");
+                "| Log in | 17 h | 1 h 53 min | **15 h 7 min less** |");
     struct cs_estimate *change = &comparison->differences[0].less_us[1];
     *change = (struct cs_estimate){-change->value, -change->high, -change->low, true};
     const struct cs_sizing *first = comparison->designs[0];

@@ -231,7 +231,8 @@ static void check_page(const char *html, struct page *page)
 Test(html, page_is_well_formed_and_needs_nothing_else)
 {
     struct cs_arena *arena = cs_arena_new((size_t)64 << 20);
-    struct cs_cover cover = {.customer = "City", .confidentiality = "Confidential"};
+    struct cs_cover cover = {
+        .customer = "City", .confidentiality = "Confidential", .is_full = true};
     struct cs_report report = report_of(arena, &cover, "Cluster1");
     char *html = html_of(&report);
     struct page page;

@@ -330,9 +330,11 @@ Test(incident, no_output_speaks_of_a_simulation)
             LACKS(claims[j]);
         }
     }
+    cover.is_full = true;
     file("a.md");
     HAS("prove no violation");
     HAS("1 rule is undecided");
+    cover.is_full = false;
     screen(80, false);
     LACKS("undecided");
     report.is_for_judge = true;
@@ -353,6 +355,7 @@ Test(incident, documents_name_no_private_folders)
         files[evidence.n_files] = files[0];
         files[evidence.n_files++].name = names[i];
     }
+    cover.is_full = true;
     file("a.html");
     LACKS("private");
     file("a.md");
@@ -605,6 +608,7 @@ Test(incident, the_list_counts_interruptions_as_the_report_does)
     struct cs_log_words words = cs_incident_words(arena, &report);
     flap(3, 0)[2].purpose = CS_ROLE_CORE_GROUP;
     cr_expect_str_eq(cs_incident_effect(&words, &incident), "Video: 8 min; 2 more");
+    cover.is_full = true;
     file("a.md");
     HAS("3 interruptions in all");
     HAS("| core group |");

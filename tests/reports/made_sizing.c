@@ -205,7 +205,6 @@ struct cs_sizing *made_sizing(struct cs_arena *arena, const struct made_sizing *
                                  .file = "made.json",
                                  .design = name,
                                  .command = "clustersim campaign made.json --years 100000",
-                                 .details = "clustersim campaign made.json --details",
                                  .seed = 1,
                                  .replications = made->replications,
                                  .replication_us = 100 * CS_YEAR,

@@ -401,7 +401,7 @@ Test(sizing, a_comparison_tells_what_differs)
     struct cs_arena *arena = cs_arena_new(ARENA);
     struct cs_sizing_comparison *comparison = made_comparison(arena, &made_usual, 2);
     const struct cs_sizing_result result = {.comparison = comparison};
-    const struct cs_cover cover = {.language = cs_language_find("en")};
+    const struct cs_cover cover = {.language = cs_language_find("en"), .is_full = true};
     struct cs_text text = {0};
     for (size_t i = 2; i < comparison->n_differences; i++) {
         comparison->differences[i].less_us[1] = (struct cs_estimate){1e4, -112.793e6, 112.8e6,
@@ -439,7 +439,7 @@ Test(sizing, bounds_of_no_difference_are_whole_units)
     comparison->differences[0].less_us[1] = (struct cs_estimate){0, -bound, bound, true};
     struct cs_text text = {0};
     const struct cs_sizing_result result = {.comparison = comparison};
-    const struct cs_cover cover = {.language = cs_language_find("en")};
+    const struct cs_cover cover = {.language = cs_language_find("en"), .is_full = true};
     cr_expect(cs_sizing_markdown(&result, &cover, NULL, &text, NULL));
     expect_in(&text, "-47 min to +47 min");
     cs_text_free(&text);

@@ -247,9 +247,9 @@ Test(spread, a_report_says_that_it_is_one_run_or_of_how_many)
     bench->report.spread = in_disorder(bench, 40);
     cr_assert(cs_format_markdown(&bench->report, &tools, &out, &why));
     expect_said(out.bytes, "The range covers 40 runs");
-    expect_said(out.bytes, "| **X 0** | **34 s** | 3 s to 38 s |");
     bench->cover.is_full = true;
     cr_assert(cs_format_markdown(&bench->report, &tools, &out, &why));
+    expect_said(out.bytes, "| **X 0** | **34 s** | 3 s to 38 s |");
     expect_said(out.bytes, "**Total outage in 40 runs with different random draws**");
     expect_said(out.bytes, "| Component | This run | Median | 36 of 40 runs | Maximum |");
     cr_expect(strstr(out.bytes, "based on one run") == NULL);

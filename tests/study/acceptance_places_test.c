@@ -87,7 +87,7 @@ Test(plan_scope, evacuates_no_room_that_the_cluster_needs)
     plan = plan_of(INIT "sql --nodes A,B --rooms 2 | jq '(.Groups[].Resources[] | "
                         "select(.ResourceType == \"SQL Server\")).PossibleOwners = [\"A\"]'");
     cr_expect(cs_plan_leaves_out(
-        plan, "Shut down the servers in Room A: the plan cannot move SQL Server"));
+        plan, "Shut down the servers in Room A: it would also hit the node that runs SQL"));
     plan = plan_of(INIT "sql --rooms 2 --hosts 2 | jq '.NotSimulated = [{Name: \"DC\", Type: "
                         "\"Virtual Machine\"}]'");
     cr_expect(cs_plan_test(plan, "room") == NULL && cs_plan_test(plan, "host") == NULL);

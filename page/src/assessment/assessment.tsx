@@ -2,9 +2,8 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { Causes } from '../availability/causes';
-import { Ranges } from '../availability/ranges';
-import { forThePage } from '../design/hints';
 import { Applied } from '../parts/applied';
+import { Blocks } from '../parts/blocks';
 import { ErrorNote } from '../parts/error-note';
 import { OpenDesign } from '../parts/open-design';
 import { Unbroken } from '../parts/unbroken';
@@ -18,7 +17,6 @@ import { IMPROVED_FILE, type Job, jobOf } from './job';
 import { Progress } from './progress';
 import type { Result } from './result';
 import { SaveDialog } from './save-dialog';
-import { Standings, Steps } from './tables';
 import { useUpgrades } from './use-upgrades';
 import { Upgrades, WantedTargets } from './wishes';
 
@@ -73,7 +71,6 @@ export function Assessment(view: View) {
                             isStale={isStale}
                             onApplied={() => headline.current?.focus()}
                         />
-                        {!isStale && <OtherArchitecture {...view} result={shown.result} />}
                     </Answer>
                 )}
                 {needsTarget && <Start onStart={setIsForced.bind(null, true)} />}
@@ -106,54 +103,17 @@ function Start({ onStart }: { readonly onStart: () => void }) {
 }
 
 function Answer({ result, children }: { readonly result: Result; children: ComponentChildren }) {
-    const { warnings, steps, excluded, targets, remaining, subjects, robustness } = result.summary;
-    const { budget, operators, notTried, ranges } = result.summary;
+    const { blocks, subjects } = result.summary;
     return (
         <div class="answer">
-            {warnings.map((text) => (
-                <p key={text} class="warning">
-                    {forThePage(text)}
-                </p>
-            ))}
-            {steps.length > 0 && <Steps result={result} />}
             {children}
-            {targets.length > 0 && <Standings result={result} />}
-            <Statement heading="What remains" text={remaining} />
-            <Statement heading="Beyond the budget" text={budget} />
+            <Blocks blocks={blocks} />
             {subjects.map(
                 ({ name, causes }) =>
                     causes.length > 0 && <Causes key={name} screen={{ causes }} of={name} />,
             )}
-            <Statement heading="Where the operators are" text={operators} />
-            <Statement heading="How sure it is" text={robustness} />
-            <Ranges ranges={ranges} />
-            {notTried && <p class="rest">{notTried}</p>}
-            {excluded && <p class="rest">{excluded}</p>}
         </div>
     );
-}
-
-function Statement({ heading, text }: { readonly heading: string; readonly text: string | null }) {
-    return text ? (
-        <section class="statement" aria-label={heading}>
-            <h2>{heading}</h2>
-            <p>
-                <Unbroken text={forThePage(text)} />
-            </p>
-        </section>
-    ) : null;
-}
-
-function OtherArchitecture({ result, ...view }: View & { readonly result: Result }) {
-    const { architecture } = result;
-    return architecture ? (
-        <>
-            <Statement heading={architecture.headline} text={architecture.sentence} />
-            <div class="buttons">
-                <OpenDesign {...view} title={architecture.title} design={architecture.design} />
-            </div>
-        </>
-    ) : null;
 }
 
 interface ActionsProps extends View {
@@ -167,6 +127,7 @@ function Actions({ job, isStale, onApplied, ...view }: ActionsProps) {
     const [isSaving, setIsSaving] = useState(false);
     const titles = job.result?.summary.steps.map(({ title }) => title) ?? [];
     const improved = titles.length ? job.files[IMPROVED_FILE] : undefined;
+    const other = job.result?.architecture;
     const button = (words: string, onClick: () => void) => (
         <button type="button" class="button" disabled={isStale} onClick={onClick}>
             {words}
@@ -187,6 +148,7 @@ function Actions({ job, isStale, onApplied, ...view }: ActionsProps) {
             {button('Documents', () => {
                 setIsSaving(true);
             })}
+            {other && !isStale && <OpenDesign {...view} {...other} />}
             {isSaving && (
                 <SaveDialog
                     {...view}

@@ -1,6 +1,6 @@
 /** All ways to protect the Management Server side by side, built around the current design. */
 import { useMemo, useState } from 'preact/hooks';
-import { forThePage } from '../design/hints';
+import { Blocks } from '../parts/blocks';
 import { ErrorNote } from '../parts/error-note';
 import { Unbroken } from '../parts/unbroken';
 import { OpenDesign } from '../parts/open-design';
@@ -9,8 +9,7 @@ import { DocumentDialog } from '../share/document-dialog';
 import { DESIGN_FILE, fileOf, nameOf } from '../state/scenario';
 import type { View } from '../view';
 import { Progress } from './progress';
-import { Ranges } from './ranges';
-import type { ArchitecturesResult, ArchitecturesScreen } from './screen';
+import type { ArchitecturesScreen } from './screen';
 import { useEstimate } from './use-estimate';
 import { STEPS, YEARS } from './years';
 
@@ -66,16 +65,15 @@ function Result(view: View) {
             <Progress estimate={estimate} basis={undefined} />
             {result && (
                 <>
-                    <Table {...view} result={result} />
-                    <Ranges ranges={result.ranges} />
-                    {remarksOf(result).map((text) => (
-                        <p key={text} class="rest">
-                            {forThePage(text)}
-                        </p>
-                    ))}
-                    <button type="button" class="button" onClick={setIsSaving.bind(null, true)}>
-                        Save the comparison
-                    </button>
+                    <Blocks blocks={result.blocks} />
+                    <div class="buttons">
+                        <button type="button" class="button" onClick={setIsSaving.bind(null, true)}>
+                            Save the comparison
+                        </button>
+                        {result.ways.map((way) => (
+                            <OpenDesign key={way.id} {...view} {...way} />
+                        ))}
+                    </div>
                 </>
             )}
             {isSaving && (
@@ -86,64 +84,6 @@ function Result(view: View) {
                     onClose={setIsSaving.bind(null, false)}
                 />
             )}
-        </div>
-    );
-}
-
-function remarksOf({ certainty, notes, notCompared }: ArchitecturesResult): readonly string[] {
-    return [
-        ...(certainty ? [certainty] : []),
-        ...notes,
-        ...notCompared.map(({ title, reason }) => `${title}: ${reason}`),
-    ];
-}
-
-function Table({ result, ...view }: View & { readonly result: ArchitecturesResult }) {
-    const { table, ways, choice } = result;
-    const hasOwn = table.rows.some(({ asDesigned }) => asDesigned !== null);
-    const classAt = (at: number) => (ways[at]?.id === choice ? 'chosen' : undefined);
-    return (
-        <div class="ways-table" role="group" aria-label="All architectures" tabIndex={0}>
-            <table>
-                <thead>
-                    <tr>
-                        <th scope="col">Architecture</th>
-                        {hasOwn && <th scope="col">As designed</th>}
-                        {table.columns.map((title, at) => (
-                            <th key={title} scope="col" class={classAt(at)}>
-                                {title}
-                            </th>
-                        ))}
-                    </tr>
-                </thead>
-                <tbody>
-                    {table.rows.map(({ title, asDesigned, cells }) => (
-                        <tr key={title}>
-                            <th scope="row">{title}</th>
-                            {hasOwn && (
-                                <td>
-                                    <Unbroken text={asDesigned ?? ''} />
-                                </td>
-                            )}
-                            {cells.map((text, at) => (
-                                <td key={at} class={classAt(at)}>
-                                    <Unbroken text={text} />
-                                </td>
-                            ))}
-                        </tr>
-                    ))}
-                </tbody>
-                <tfoot>
-                    <tr>
-                        <td colSpan={hasOwn ? 2 : 1} />
-                        {ways.map(({ id, title, design }) => (
-                            <td key={id}>
-                                <OpenDesign {...view} {...{ title, design }} />
-                            </td>
-                        ))}
-                    </tr>
-                </tfoot>
-            </table>
         </div>
     );
 }

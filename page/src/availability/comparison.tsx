@@ -1,12 +1,12 @@
 /** The current design against another one, under the same failures. */
 import { useMemo, useState } from 'preact/hooks';
+import { Blocks } from '../parts/blocks';
 import { ErrorNote } from '../parts/error-note';
 import { Unbroken } from '../parts/unbroken';
 import type { Design } from '../state/scenario';
 import type { View } from '../view';
 import { Limits } from './limits';
 import { Progress } from './progress';
-import { Ranges } from './ranges';
 import { rivalsOf } from './rivals';
 import type { ComparisonScreen } from './screen';
 import { useComparison } from './years';
@@ -73,7 +73,7 @@ function Pair({ program, scenario: { design }, rival }: Props) {
                         <Services screen={screen} name={name} />
                         {screen.notCompared && <p class="rest">{screen.notCompared}</p>}
                         <Limits limits={screen.targets} headings={['A', 'B']} />
-                        <Ranges ranges={screen.ranges} />
+                        <Blocks blocks={screen.blocks} />
                         <Conclusions screen={screen} />
                     </div>
                     <Causes screen={screen} name={name} />

@@ -1,4 +1,5 @@
 /** `screen` in the JSON of `campaign` and `compare`: the first page of their report. */
+import type { Block } from '../parts/blocks';
 import type { Tone } from '../program/result';
 import type { Design } from '../state/scenario';
 
@@ -41,21 +42,6 @@ export interface Cause {
     readonly downtime: string;
     /** Of the largest one. */
     readonly part: number;
-}
-
-/** The places on a bar are shares of its scale, from 0 to 1. */
-export interface Ranges {
-    readonly legend: string;
-    readonly rows: readonly {
-        readonly title: string;
-        readonly downtime: string;
-        readonly range: string | null;
-        readonly met: string | null;
-        readonly at: number;
-        readonly low: number;
-        readonly high: number;
-        readonly target: number | null;
-    }[];
 }
 
 /** Beside `screen`: each random failure, and the assumed values, the most uncertain first. */
@@ -119,7 +105,8 @@ export interface ComparisonScreen extends Screen {
     readonly subjects?: readonly PairRow[];
     readonly notCompared?: string | null;
     readonly targets?: Limits;
-    readonly ranges?: Ranges;
+    /** The plausible ranges. */
+    readonly blocks?: readonly Block[];
     readonly causes?: readonly PairCause[];
     readonly recommendations?: readonly {
         readonly title: string;
@@ -131,28 +118,14 @@ export interface ComparisonScreen extends Screen {
 }
 
 export interface ArchitecturesResult {
-    /** The id of the recommended way. */
-    readonly choice: string;
     readonly headline: string;
     readonly sentence: string;
-    readonly certainty: string | null;
-    readonly ranges: Ranges;
-    readonly notes: readonly string[];
-    /** Its columns are the `ways`. */
-    readonly table: {
-        readonly columns: readonly string[];
-        readonly rows: readonly {
-            readonly title: string;
-            readonly asDesigned: string | null;
-            readonly cells: readonly string[];
-        }[];
-    };
+    readonly blocks: readonly Block[];
     readonly ways: readonly {
         readonly id: string;
         readonly title: string;
         readonly design: Design;
     }[];
-    readonly notCompared: readonly { readonly title: string; readonly reason: string }[];
 }
 
 export interface ArchitecturesScreen {

@@ -34,10 +34,9 @@ export function OpenDesign({ program, scenario, change, title, design }: Props) 
             <button
                 type="button"
                 class="button"
-                aria-label={`Use this design: ${title}`}
                 onClick={() => void open().catch(ignoreCancelled)}
             >
-                Use this design
+                Use this design: {title}
             </button>
             {error && <ErrorNote title="That design can't be opened." text={error} />}
         </>

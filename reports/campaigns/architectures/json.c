@@ -206,8 +206,10 @@ void cs_ways_json(struct cs_text *out, const struct cs_sizing_comparison *compar
     cs_text_puts(out, "]");
     cs_json_chance(out, "chance", all->choice->chance);
     cs_json_text(out, "measure", measure);
-    struct cs_range_row rows[CS_WAYS + 1];
-    cs_ranges_json(out, &words, rows, cs_way_range_rows(&words, all, rows));
+    struct cs_document page = cs_draft(&words);
+    cs_tell_way_summary(&page, comparison);
+    cs_tell_way_failures(&page, all);
+    cs_document_json(out, &page);
     put_texts(out, "notes", notes, CS_WAY_NOTES);
     put_table(out, &words, all);
     if (all->as_designed == NULL) {

@@ -9,42 +9,59 @@
 static void tell_table(struct cs_document *document, const struct cs_architectures *all,
                        const enum cs_way_aspect *aspects, size_t count)
 {
-    struct cs_column columns[CS_WAY_ASPECTS + 1] = {{"", CS_ALIGN_START, 1}};
+    struct cs_range_row rows[CS_WAYS + 1];
+    const struct cs_downtime_scale scale = cs_range_scale(document->arena, rows,
+                                                          cs_way_range_rows(document, all, rows));
+    struct cs_column columns[CS_WAY_ASPECTS + 1] = {{"", CS_ALIGN_START, 2}};
     size_t n_columns = 1;
     for (size_t a = 0; a < count; a++) {
         const struct cs_way_cell cell = cs_way_cell(document, all, all->choice, aspects[a]);
-        columns[n_columns] = (struct cs_column){cell.title, CS_ALIGN_START, 1};
+        const bool has_bars = aspects[a] == CS_ASPECT_RANGE && !document->is_screen;
+        columns[n_columns] = (struct cs_column){cell.title, CS_ALIGN_START, has_bars ? 5 : 2};
         n_columns += cell.text != NULL;
     }
     cs_doc_table(document, NULL, columns, n_columns);
     const struct cs_way *way = NULL;
     for (size_t i = 0; (way = cs_way_shown(all, i)) != NULL; i++) {
         const enum cs_ink ink = way == all->choice ? CS_INK_BOLD : CS_INK_PLAIN;
-        cs_doc_add(document, cs_say_way_title(document, all, way), ink, 0);
+        cs_doc_add(document, rows[i].title, ink, 0);
         for (size_t a = 0; a < count; a++) {
             if (cs_way_cell(document, all, all->choice, aspects[a]).text != NULL) {
                 const char *text = cs_way_cell(document, all, way, aspects[a]).text;
                 cs_doc_add(document, text == NULL ? "" : text, ink, 0);
             }
+            if (aspects[a] == CS_ASPECT_RANGE) {
+                const struct cs_gauge gauge = cs_range_gauge(&scale, way->service);
+                cs_doc_set_gauge(document, &gauge);
+                cs_doc_set_ticks(document, scale.ticks, scale.count);
+            }
         }
     }
 }
 
-static void tell_tables(struct cs_document *document, const struct cs_architectures *all)
+void cs_tell_way_choice(struct cs_document *document, const struct cs_architectures *all)
+{
+    cs_doc_headline(document, CS_INK_BOLD, cs_say_way_headline(document, all),
+                    cs_say_way_reason(document, all));
+}
+
+void cs_tell_way_summary(struct cs_document *document,
+                         const struct cs_sizing_comparison *comparison)
 {
     static const enum cs_way_aspect outages[] = {CS_ASPECT_TARGETS, CS_ASPECT_DOWNTIME,
                                                  CS_ASPECT_RANGE, CS_ASPECT_PATCHING,
                                                  CS_ASPECT_CAUSE};
     static const enum cs_way_aspect costs[] = {CS_ASPECT_PRICE, CS_ASPECT_EDITION,
                                                CS_ASPECT_PURCHASES, CS_ASPECT_CHANGES};
+    const struct cs_architectures *all = comparison->architectures;
+    const char *notes[CS_WAY_NOTES];
+    cs_tell_optional(document, CS_INK_PLAIN, cs_say_way_certainty(document, all));
+    cs_doc_section(document, "architectures", CS_T_WAYS_TABLE);
     tell_table(document, all, outages, CS_LEN(outages));
+    cs_tell_range_legend(document, all->choice->service->target.availability > 0);
     cs_doc_gap(document);
     tell_table(document, all, costs, CS_LEN(costs));
-}
-
-static void tell_notes(struct cs_document *document, const struct cs_sizing_comparison *comparison)
-{
-    const char *notes[CS_WAY_NOTES];
+    cs_doc_gap(document);
     cs_say_way_notes(document, comparison, notes);
     for (size_t i = 0; i < CS_WAY_NOTES; i++) {
         cs_tell_optional(document, i + 1 < CS_WAY_NOTES ? CS_INK_PLAIN : CS_INK_FAINT, notes[i]);
@@ -53,22 +70,12 @@ static void tell_notes(struct cs_document *document, const struct cs_sizing_comp
                    CS_T_SIZE_MISSED_CHANGES);
 }
 
-void cs_tell_way_choice(struct cs_document *document, const struct cs_architectures *all)
-{
-    cs_doc_answer(document, CS_INK_BOLD, cs_say_way_headline(document, all));
-    cs_doc_text(document, CS_INK_PLAIN, cs_say_way_reason(document, all));
-    cs_tell_optional(document, CS_INK_PLAIN, cs_say_way_certainty(document, all));
-}
-
 void cs_tell_ways_briefly(struct cs_document *document,
                           const struct cs_sizing_comparison *comparison)
 {
     const struct cs_architectures *all = comparison->architectures;
     cs_tell_way_choice(document, all);
-    cs_doc_gap(document);
-    tell_tables(document, all);
-    cs_doc_gap(document);
-    tell_notes(document, comparison);
+    cs_tell_way_summary(document, comparison);
     cs_doc_text(document, CS_INK_PLAIN,
                 all->folder == NULL ? cs_doc_fixed(document, CS_T_WAYS_MORE)
                                     : CS_SAID(document, CS_T_WAYS_SAVED, {"folder", all->folder}));
@@ -177,28 +184,24 @@ static void tell_way(struct cs_document *document, const struct cs_way *way, siz
     cs_doc_fact(document, CS_T_WAYS_VENDOR, cs_doc_fixed(document, way->type->source));
 }
 
+void cs_tell_way_failures(struct cs_document *document, const struct cs_architectures *all)
+{
+    static const enum cs_way_aspect aspects[] = {CS_ASPECT_SERVER, CS_ASPECT_DATA, CS_ASPECT_POINTS,
+                                                 CS_ASPECT_VENDOR};
+    cs_doc_section(document, "failures", CS_T_WEAK_SINGLES);
+    tell_table(document, all, aspects, CS_LEN(aspects));
+    if (all->n_goals > 0) {
+        tell_targets(document, all);
+    }
+}
+
 void cs_tell_ways(struct cs_document *document, const struct cs_sizing_comparison *comparison,
                   bool is_terminal)
 {
     const struct cs_architectures *all = comparison->architectures;
-    static const enum cs_way_aspect rest[] = {CS_ASPECT_SERVER, CS_ASPECT_DATA, CS_ASPECT_POINTS,
-                                              CS_ASPECT_VENDOR};
-    const char *certainty = cs_say_way_certainty(document, all);
-    cs_doc_headline(document, CS_INK_BOLD, cs_say_way_headline(document, all),
-                    cs_join(document, cs_say_way_reason(document, all), " ", certainty));
-    cs_doc_conclusion(document);
-    cs_doc_section(document, "architectures", CS_T_WAYS_TABLE);
-    if (!is_terminal) {
-        struct cs_range_row rows[CS_WAYS + 1];
-        cs_tell_ranges(document, rows, cs_way_range_rows(document, all, rows));
-    }
-    tell_tables(document, all);
-    tell_notes(document, comparison);
-    cs_doc_gap(document);
-    tell_table(document, all, rest, CS_LEN(rest));
-    if (all->n_goals > 0) {
-        tell_targets(document, all);
-    }
+    cs_tell_way_choice(document, all);
+    cs_tell_way_summary(document, comparison);
+    cs_tell_way_failures(document, all);
     if (!is_terminal) {
         cs_doc_section(document, "design", CS_T_WAYS_CHOSEN);
         cs_tell_way_diagram(document, all->choice);

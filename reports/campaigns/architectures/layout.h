@@ -5,10 +5,15 @@
 
 #include "reports/campaigns/architectures/words.h"
 
-/* The choice with its reason; and the whole first screen. */
+/* The choice with its reason; the rest of the summary; both, as a first screen. */
 void cs_tell_way_choice(struct cs_document *document, const struct cs_architectures *all);
+void cs_tell_way_summary(struct cs_document *document,
+                         const struct cs_sizing_comparison *comparison);
 void cs_tell_ways_briefly(struct cs_document *document,
                           const struct cs_sizing_comparison *comparison);
+
+/* What single failures do to each way, and how it stands with each target. */
+void cs_tell_way_failures(struct cs_document *document, const struct cs_architectures *all);
 
 /* The first page, and a description of each way. Only a terminal gets the commands. */
 void cs_tell_ways(struct cs_document *document, const struct cs_sizing_comparison *comparison,

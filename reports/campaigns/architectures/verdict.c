@@ -68,19 +68,6 @@ static enum cs_fixed_text ground_of(const struct cs_architectures *all)
                     : CS_T_WAYS_CLOSEST;
 }
 
-static const char *say_downtime(const struct cs_document *words, const struct cs_architectures *all)
-{
-    const struct cs_way *present = cs_way_shown(all, 0);
-    while (!present->is_present) {
-        present++;
-    }
-    const char *span = cs_service_downtime(words, all->choice->service);
-    const char *other = cs_service_downtime(words, present->service);
-    return CS_SAID(words,
-                   strcmp(span, other) == 0 ? CS_T_WAYS_DOWNTIME : CS_T_WAYS_DOWNTIME_AGAINST,
-                   {"name", all->service_name}, {"span", span}, {"other", other});
-}
-
 /* Adds the ids of the way's purchases without a price, each once. */
 static const char *add_unpriced(const struct cs_document *words, const char *list,
                                 const struct cs_way *way)
@@ -133,7 +120,6 @@ const char *cs_say_way_reason(const struct cs_document *words, const struct cs_a
                                {"count", cs_doc_number(words, all->n_equals)},
                                {"list", unpriced == NULL ? "" : unpriced},
                                {"targets", cs_say_so_many_targets(words, met, all->n_goals)});
-    text = cs_join(words, text, " ", say_downtime(words, all));
     if (all->unpriced != NULL && ground_of(all) != CS_T_WAYS_FEWEST_UNPRICED) {
         const char *name = cs_doc_sentence(words, cs_doc_fixed(words, all->unpriced->type->name));
         text = cs_join(words, text, " ",
@@ -177,15 +163,15 @@ const char *cs_say_way_chances(const struct cs_document *words, const struct cs_
 const char *cs_say_way_certainty(const struct cs_document *words,
                                  const struct cs_architectures *all)
 {
-    const char *text = all->n_ways == 1
-                           ? NULL
-                           : CS_SAID(words, CS_T_WAYS_CHANCE,
-                                     {"cases", cs_say_cases(words, all->choice->chance)});
+    const char *text = cs_join(words, cs_say_way_chances(words, all->choice, all->n_goals), " ",
+                               all->n_ways == 1
+                                   ? NULL
+                                   : CS_SAID(words, CS_T_WAYS_CHANCE,
+                                             {"cases", cs_say_cases(words, all->choice->chance)}));
     for (const struct cs_way *way = all->ways; way < all->ways + all->n_ways; way++) {
         text = cs_join(words, text, " ",
                        cs_is_way_rival(all, way) ? cs_say_way_rival(words, way) : NULL);
     }
-    text = cs_join(words, text, " ", cs_say_way_chances(words, all->choice, all->n_goals));
     return cs_join(
         words, text, " ",
         cs_say_measure(words, all->measure != NULL ? all->measure : all->choice->chances.measure));
@@ -329,6 +315,13 @@ static const char *say_conversions(const struct cs_document *words,
     return text;
 }
 
+static const char *say_reserve(const struct cs_document *words, const struct cs_way *way)
+{
+    return way->reserve == NULL ? NULL
+                                : CS_SAID(words, CS_T_WAYS_RESERVE, {"text", way->reserve->title},
+                                          {"span", cs_say_roughly(words->arena, way->reserve_us)});
+}
+
 void cs_say_way_notes(const struct cs_document *words,
                       const struct cs_sizing_comparison *comparison,
                       const char *notes[CS_WAY_NOTES])
@@ -343,7 +336,7 @@ void cs_say_way_notes(const struct cs_document *words,
                                             ? it->title
                                             : cs_say_with(words, it->title, it->price.text)}));
     }
-    notes[0] = list;
+    notes[0] = cs_join(words, list, " ", say_reserve(words, all->choice));
     notes[1] = cs_join(words, say_cautions(words, all), " ", say_hidden_misses(words, all));
     notes[2] = say_conversions(words, all);
     notes[3] = comparison->designs[all->choice->index]->operators;

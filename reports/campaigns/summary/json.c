@@ -308,7 +308,9 @@ void cs_comparison_screen_json(struct cs_text *out, const struct cs_sizing_compa
         put_advice(out, words->arena, summary);
         const struct cs_range_row *ranges = cs_comparison_ranges(words->arena, summary);
         if (ranges != NULL) {
-            cs_ranges_json(out, words, ranges, summary->n_designs);
+            struct cs_document picture = cs_draft(words);
+            cs_tell_ranges(&picture, ranges, summary->n_designs);
+            cs_document_json(out, &picture);
         }
         put_notes(out, &summary->warnings, summary->basis);
     }

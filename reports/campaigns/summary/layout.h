@@ -5,12 +5,14 @@
 
 #include "reports/campaigns/summary/summary.h"
 
-/* ---- What a command prints by default ---- */
+/* ---- The first screen, which is also the first page ---- */
 
-void cs_campaign_on_terminal(struct cs_document *document,
-                             const struct cs_campaign_summary *summary);
-void cs_comparison_on_terminal(struct cs_document *document,
-                               const struct cs_comparison_summary *summary);
+/* `advice` may be NULL. */
+void cs_tell_campaign_summary(struct cs_document *document,
+                              const struct cs_campaign_summary *summary,
+                              const struct cs_advice_list *advice);
+void cs_tell_comparison_summary(struct cs_document *document,
+                                const struct cs_comparison_summary *summary);
 void cs_sweep_on_terminal(struct cs_document *document, const struct cs_sweep_summary *summary);
 
 /* Parts of that, with which longer outputs begin. */
@@ -20,15 +22,9 @@ void cs_tell_sweep_verdict(struct cs_document *document, const struct cs_sweep_s
 void cs_tell_recommendations(struct cs_document *document,
                              const struct cs_comparison_summary *summary);
 
-/* ---- The first page of a report ---- */
-
-/* `advice` may be NULL. */
-void cs_campaign_on_page(struct cs_document *document, const struct cs_campaign_summary *summary,
-                         const struct cs_advice_list *advice);
-void cs_comparison_on_page(struct cs_document *document,
-                           const struct cs_comparison_summary *summary);
-
-/* ---- Both ---- */
+/* What follows it in a report: the differences of the designs, their ranges and their causes. */
+void cs_tell_comparison_reasons(struct cs_document *document,
+                                const struct cs_comparison_summary *summary);
 
 /* The table of targets, with a column of results for each of `letters`; NULL: for one design. */
 void cs_tell_target_rows(struct cs_document *document, const struct cs_target_rows *rows,

@@ -31,11 +31,22 @@ static double step_for(double us, double width)
     return (double)CS_SECOND / 10.0;
 }
 
+/* "1.5 h" for 90 min. */
+static const char *say_end(struct cs_arena *arena, double us)
+{
+    const double hours = us / (double)CS_HOUR;
+    return hours > 1 && hours < 24 && hours != floor(hours)
+               ? cs_arena_printf(arena, "%.1f h", hours)
+               : cs_say_span(arena, us);
+}
+
 const char *cs_say_range(const struct cs_document *words, double low, double high)
 {
     const double below = step_for(low, high - low), above = step_for(high, high - low);
-    const char *from = cs_say_span(words->arena, round(low / below) * below);
-    const char *to = cs_say_span(words->arena, round(high / above) * above);
+    const bool is_wide = high - low >= 2.0 * (double)CS_HOUR;
+    const char *(*say)(struct cs_arena *, double) = is_wide ? say_end : cs_say_span;
+    const char *from = say(words->arena, round(low / below) * below);
+    const char *to = say(words->arena, round(high / above) * above);
     const size_t number = strspn(from, "0123456789.,");
     if (strcmp(from + number, to + strspn(to, "0123456789.,")) == 0 &&
         strpbrk(from + number, "0123456789") == NULL) {
@@ -72,8 +83,8 @@ static bool has_target(const struct cs_sizing_service *service)
     return service->target.availability > 0;
 }
 
-static struct cs_downtime_scale scale_of(struct cs_arena *arena, const struct cs_range_row *rows,
-                                         size_t count)
+struct cs_downtime_scale cs_range_scale(struct cs_arena *arena, const struct cs_range_row *rows,
+                                        size_t count)
 {
     double most = 0;
     for (const struct cs_range_row *it = rows; it < rows + count; it++) {
@@ -128,9 +139,13 @@ static const char *say_met(const struct cs_document *words, const struct cs_sizi
                                : "";
 }
 
-static const char *say_legend(const struct cs_document *words, bool has_line)
+void cs_tell_range_legend(struct cs_document *document, bool has_line)
 {
-    return cs_doc_fixed(words, has_line ? CS_T_FRONT_RANGE_IS : CS_T_FRONT_RANGE_ALONE_IS);
+    if (!document->is_screen) {
+        cs_doc_text(
+            document, CS_INK_FAINT,
+            cs_doc_fixed(document, has_line ? CS_T_FRONT_RANGE_IS : CS_T_FRONT_RANGE_ALONE_IS));
+    }
 }
 
 void cs_tell_ranges(struct cs_document *document, const struct cs_range_row *rows, size_t count)
@@ -140,7 +155,7 @@ void cs_tell_ranges(struct cs_document *document, const struct cs_range_row *row
         {cs_doc_fixed(document, CS_T_FRONT_DOWNTIME), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_FRONT_90), CS_ALIGN_START, 5},
         {cs_doc_fixed(document, CS_T_FRONT_CASES_MET), CS_ALIGN_END, 0}};
-    const struct cs_downtime_scale scale = scale_of(document->arena, rows, count);
+    const struct cs_downtime_scale scale = cs_range_scale(document->arena, rows, count);
     const bool has_line = any_target(rows, count);
     cs_doc_table(document, NULL, columns, CS_LEN(columns) - !has_line);
     cs_doc_set_ticks(document, scale.ticks, scale.count);
@@ -156,7 +171,7 @@ void cs_tell_ranges(struct cs_document *document, const struct cs_range_row *row
             cs_doc_add(document, say_met(document, it->service), ink, 0);
         }
     }
-    cs_doc_text(document, CS_INK_FAINT, say_legend(document, has_line));
+    cs_tell_range_legend(document, has_line);
 }
 
 void cs_json_chance(struct cs_text *out, const char *name, double chance)
@@ -165,28 +180,4 @@ void cs_json_chance(struct cs_text *out, const char *name, double chance)
     cs_json_begin(out, name,
                   chance < 0 ? "null"
                              : cs_say_exactly(round(chance * 1e4) / 1e4, buffer, sizeof buffer));
-}
-
-void cs_ranges_json(struct cs_text *out, const struct cs_document *words,
-                    const struct cs_range_row *rows, size_t count)
-{
-    const struct cs_downtime_scale scale = scale_of(words->arena, rows, count);
-    cs_json_begin(out, "ranges", "{");
-    cs_json_text(out, "legend", say_legend(words, any_target(rows, count)));
-    cs_json_begin(out, "rows", "[");
-    for (const struct cs_range_row *it = rows; it < rows + count; it++) {
-        const struct cs_gauge gauge = cs_range_gauge(&scale, it->service);
-        cs_json_begin(out, NULL, "{");
-        cs_json_text(out, "title", it->title);
-        cs_json_text(out, "downtime", cs_service_downtime(words, it->service));
-        cs_json_text(out, "range", cs_say_plausible(words, it->service));
-        cs_json_text(out, "met", has_target(it->service) ? say_met(words, it->service) : NULL);
-        cs_json_chance(out, "at", gauge.at);
-        cs_json_chance(out, "low", gauge.low);
-        cs_json_chance(out, "high", gauge.high);
-        cs_json_chance(out, "target", gauge.target);
-        cs_json_flag(out, "missed", gauge.is_bad);
-        cs_text_puts(out, "}");
-    }
-    cs_text_puts(out, "]}");
 }

@@ -33,6 +33,13 @@ struct cs_range_row {
     bool is_bold;
 };
 
+/* One that has room for all rows. */
+struct cs_downtime_scale cs_range_scale(struct cs_arena *arena, const struct cs_range_row *rows,
+                                        size_t count);
+
+/* What dot, bar and line mean. A first screen has none of them. */
+void cs_tell_range_legend(struct cs_document *document, bool has_line);
+
 /* A row for each design; NULL if nothing is uncertain. The list is the arena's. */
 const struct cs_range_row *cs_comparison_ranges(struct cs_arena *arena,
                                                 const struct cs_comparison_summary *summary);
@@ -42,9 +49,5 @@ void cs_tell_ranges(struct cs_document *document, const struct cs_range_row *row
 
 /* A member with a share from 0 to 1; null if it is negative. */
 void cs_json_chance(struct cs_text *out, const char *name, double chance);
-
-/* The picture as the member "ranges" of a JSON object, for the page. */
-void cs_ranges_json(struct cs_text *out, const struct cs_document *words,
-                    const struct cs_range_row *rows, size_t count);
 
 #endif

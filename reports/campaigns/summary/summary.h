@@ -1,7 +1,7 @@
 /* reports/campaigns/summary/summary.h: what matters about a campaign, a comparison or a sweep.
  *
- * It is selected here once, with its figures as texts. The terminal (terminal.c), the first page of
- * reports (page*.c) and JSON (json.c) only lay it out. The size of a summary doesn't grow with the
+ * It is selected here once, with its figures as texts. The other files of this folder only lay
+ * it out. The size of a summary doesn't grow with the
  * design, and whatever it leaves out is counted. `words` gives the arena and the language; nothing
  * is added to it. Everything is that arena's, and the result must live as long. */
 #ifndef CS_SIZING_SUMMARY_H

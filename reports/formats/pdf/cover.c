@@ -241,19 +241,6 @@ static void draw_both(struct cs_pdf *pdf, struct margin *margin, enum cs_pdf_ink
     draw(pdf, margin->right, CS_PDF_FAINT, pdf->left + CS_PDF_WIDTH - width, y);
 }
 
-/* In the middle of the foot, where it has room. */
-static void draw_note(struct cs_pdf *pdf, const struct margin *foot, double y)
-{
-    PangoLayout *note = cs_pdf_set(pdf, CS_FACE_SMALL, CS_PDF_FAINT, pdf->wish->note, -1);
-    double left = cs_pdf_layout_width(foot->left);
-    double right = cs_pdf_layout_width(foot->right);
-    double width = cs_pdf_layout_width(note);
-    if ((left > right ? left : right) + APART + width / 2 <= CS_PDF_WIDTH / 2) {
-        draw(pdf, note, CS_PDF_FAINT, pdf->left + (CS_PDF_WIDTH - width) / 2, y);
-    }
-    g_object_unref(note);
-}
-
 void cs_pdf_draw_margins(struct cs_pdf *pdf)
 {
     struct margin foot = foot_of(pdf);
@@ -270,7 +257,6 @@ void cs_pdf_draw_margins(struct cs_pdf *pdf)
     cairo_rectangle(pdf->cairo, pdf->left, y - 5, CS_PDF_WIDTH, 0.5);
     cairo_fill(pdf->cairo);
     draw_both(pdf, &foot, CS_PDF_FAINT, y);
-    draw_note(pdf, &foot, y);
     drop(&foot);
 }
 

@@ -87,7 +87,7 @@ struct cs_pdf_wish {
     const char *language; /* "en" */
     const char *head;     /* at the right of the head of every page but the first; "": nothing */
     const char *foot;     /* at the left of every page's foot; "": nothing */
-    const char *note;     /* in the middle of it, where there is room */
+
     /* What stands at the right of it. */
     void (*number)(void *argument, size_t page, size_t pages, struct cs_text *out);
     void *argument;

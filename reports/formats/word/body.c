@@ -177,7 +177,7 @@ static bool is_listed(const struct cs_block *block)
 }
 
 /* Only Word knows on which pages the sections begin, and a field that asks to be updated makes it
- * show a warning. So the entries are links, which get their numbers when the user updates them. */
+ * show a warning. So the entries are links without page numbers. */
 static void add_contents(struct cs_word *word, size_t from)
 {
     const struct cs_document *document = word->document;
@@ -192,7 +192,7 @@ static void add_contents(struct cs_word *word, size_t from)
         }
         cs_word_begin(word, (struct cs_word_paragraph){.style = CS_STYLE_CONTENTS});
         if (!is_open) {
-            cs_word_field_begin(word, "TOC \\o \"1-1\" \\h \\z \\b " LISTED);
+            cs_word_field_begin(word, "TOC \\o \"1-1\" \\n \\h \\z \\b " LISTED);
         }
         is_open = true;
         cs_text_printf(&word->xml, "<w:hyperlink w:anchor=\"_Toc%d\">", bookmark_of(i));

@@ -267,13 +267,6 @@ static void refer(struct cs_word *word, struct cs_text *out, struct cs_part *par
     }
 }
 
-static const char *notice_of(const struct cs_word *word)
-{
-    const char *own = cs_with_report_number(word->document, word->cover->confidentiality);
-    const char *note = cs_doc_fixed(word->document, CS_T_SIMULATED);
-    return cs_word_is_given(own) ? cs_arena_printf(word->arena, "%s \xc2\xb7 %s", own, note) : note;
-}
-
 const char *cs_word_add_edges(struct cs_word *word)
 {
     const struct cs_word_template *template = word->template;
@@ -284,7 +277,7 @@ const char *cs_word_add_edges(struct cs_word *word)
                        (word->document->has_title_page || !template->is_first_a_cover);
     const bool is_used[CS_PAGE_KINDS] = {true, takes_first || !has_edges, template->has_even};
     struct cs_text out = {0};
-    word->notice = notice_of(word);
+    word->notice = cs_footer_notice(word->document);
     cs_text_puts(&out, "<w:sectPr>");
     for (enum cs_word_pages pages = 0; pages < CS_PAGE_KINDS; pages++) {
         bool takes = pages != CS_PAGES_FIRST || takes_first;

@@ -19,10 +19,7 @@ static void expect_screen(unsigned most, const char *command, const char *what)
     cr_expect(outcome->status == 0 || outcome->status == 4, "%s: %d: %s", what, outcome->status,
               outcome->err);
     expect_screen_within(most, outcome->out, 1, what);
-    const char *last = strstr(outcome->out, "\nShow all details:\n  ");
-    cr_expect(last != NULL && (strstr(last, " --details\n") != NULL ||
-                               strstr(last, "the same command with --details\n") != NULL),
-              "%s: %s", what, outcome->out);
+    cr_expect_not_null(strstr(outcome->out, "\nMore: --details"), "%s: %s", what, outcome->out);
     free(outcome);
 }
 
@@ -71,8 +68,8 @@ Test(first_years, what_customers_ask_about)
 Test(first_years, a_cause_has_one_share_everywhere)
 {
     struct outcome *outcome = shell(
-        "@ campaign " GUIDE YEARS "| grep -o '[0-9]* %  storage failure'; "
-        "@ campaign " GUIDE YEARS "--details | grep -o '^  storage failure .* %'; "
+        "@ campaign " GUIDE YEARS
+        "--details | grep '^  storage failure .* %' | grep -o '[0-9]* %'; "
         "@ compare " GUIDE " " GUIDE YEARS "--width 999 | grep -o 'storage failure (.*%)'");
     char share[8];
     int shares = 0;
@@ -80,7 +77,7 @@ Test(first_years, a_cause_has_one_share_everywhere)
     for (const char *at = outcome->out; (at = strstr(at, share)) != NULL; at++) {
         shares++;
     }
-    cr_expect_eq(shares, 4, "%s", outcome->out);
+    cr_expect_eq(shares, 3, "%s", outcome->out);
     free(outcome);
 }
 

@@ -28,7 +28,7 @@ Test(subjects, servers_in_equal_rooms_are_one_subject_with_one_target)
     EXPECT(INIT("d.json", "--rooms 2 --recording-servers 6 --target Recording=99.999% "
                           "--target 'Log in=99%'") "@ campaign d.json --years 100 --width 999",
            "Recording (each of 6 servers) misses its target of 99.999 % by ",
-           "computer hardware failure (the server itself)", "!REC");
+           "Computer hardware failure (the server itself)", "!REC");
     EXPECT("@ campaign d.json --years 100 --json >r; jq -r '.screen.targets, "
            "(.targets | length), ([.subjects[].name] | join(\"; \"))' r",
            "1 of 2 targets missed\n7\nRecording (each of 6 servers); Log in\n");

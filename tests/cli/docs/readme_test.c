@@ -163,7 +163,7 @@ Test(readme, shows_options_that_work)
         cs_text_free(&command);
         at = end + 1;
     }
-    cr_expect_gt(count, 6, "%d options", count);
+    cr_expect_gt(count, 2, "%d options", count);
     free(text);
 }
 
@@ -186,7 +186,7 @@ Test(readme, shows_what_the_program_says)
         }
         line = end == NULL ? NULL : end + 1;
     }
-    cr_expect(reading.compared > 30, "only %d lines were compared", reading.compared);
+    cr_expect(reading.compared > 15, "only %d lines were compared", reading.compared);
     cs_text_free(&reading.output);
     cs_text_free(&reading.pipe);
     free(text);

@@ -305,21 +305,27 @@ static void check_weak_points(struct assessed *assessed, size_t side)
 
 static void check_texts(struct evidence *evidence)
 {
-    static const char *const texts[] = {"headline", "sentence", "remaining", "robustness",
+    static const char *const texts[] = {"headline", "sentence", "robustness",
                                         "choice",   "excluded", "basis"};
     struct cs_arena *arena = evidence->facts->arena;
     const cJSON *summary = member(evidence->json, "summary"), *row = NULL;
     for (size_t i = 0; i < CS_LEN(texts); i++) {
         require_in_formats(evidence, text_in(summary, texts[i]));
     }
+    if (strcmp(text_in(evidence->json, "verdict"), "out of reach") == 0) {
+        require_in_formats(evidence, text_in(summary, "remaining"));
+    }
     cJSON_ArrayForEach(row, member(summary, "steps"))
     {
-        const char *line = text_in(row, "title");
-        for (const cJSON *it = member(row, "figures")->child; it != NULL; it = it->next) {
-            line = cs_arena_printf(arena, "%s %s", line, it->valuestring);
+        require_in_formats(evidence, text_in(row, "title"));
+        require_in_formats(evidence, text_in(row, "cost"));
+    }
+    cJSON_ArrayForEach(row, member(summary, "targets"))
+    {
+        if (cJSON_GetArraySize(member(row, "types")) <= 1) {
+            require_in_formats(evidence, cs_arena_printf(arena, "%s %s", text_in(row, "target"),
+                                                         text_in(row, "before")));
         }
-        require_in_formats(evidence, cs_arena_printf(arena, "%s %s", line, text_in(row, "cost")));
-        require_in_formats(evidence, text_in(row, "reason"));
     }
 }
 

@@ -85,10 +85,10 @@ Test(weak_conclusions, recording_is_counted_for_one_server_and_causes_keep_their
         0,
         "Computer hardware failure (REC1 or 5 others)\nRecording on 1 of 6 servers: until repair\n"
         "116\n");
-    expect(
-        "@ campaign d.json --years 50 --width 300 >c\n"
-        "jq -r '.findings[].title' j | grep -iFf - c | grep -c 'service hang (Management Server)'",
-        0, "1\n");
+    expect("@ campaign d.json --years 50 --width 300 >c\n"
+           "jq -r '.findings[].title' j | grep -iFf - c | grep -c '^  Service hang (Management "
+           "Server)'",
+           0, "1\n");
 }
 
 Test(weak_conclusions, failures_of_one_server_with_other_remedies_have_their_own_rows)

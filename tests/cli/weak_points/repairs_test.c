@@ -56,7 +56,7 @@ Test(weak_repairs, a_limit_that_is_met_states_the_longest_outage_and_its_target)
     expect("@ assess d.json --years 1 --jobs 1 --width 300 --target 'SQL Server=5m, storage 2d, "
            "network 9d, software 9d, site 9d' >a\n"
            "grep -c -e 'storage failure  *Met: until repair, at most 30 h' "
-           "-e 'that the target \"outage up to 5 min\" covers' a",
+           "-e 'Server: outage up to 5 min .*Met' a",
            0, "2\n");
 }
 

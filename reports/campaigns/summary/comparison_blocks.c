@@ -1,4 +1,4 @@
-/* The first page of a comparison: which design is better, for which services, and why. */
+/* The summary of a comparison: which design is better, for which services, and why. */
 #include <math.h>
 
 #include "reports/campaigns/summary/ranges.h"
@@ -22,9 +22,6 @@ static void tell_facts(struct cs_document *document, const struct cs_comparison_
                                         {say_design(document, pair, 1), CS_ALIGN_START, 4}};
     cs_doc_section(document, "facts", CS_T_FRONT_WHAT_DIFFERS);
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
-    cs_tell_cell(document, cs_doc_fixed(document, CS_T_SIZE_A_DESIGN));
-    cs_doc_add(document, pair->titles[0], CS_INK_BOLD, 0);
-    cs_doc_add(document, pair->titles[1], CS_INK_BOLD, 0);
     for (size_t i = 0; i < summary->n_facts; i++) {
         cs_tell_cell(document, summary->facts[i].title);
         cs_tell_cell(document, summary->facts[i].values[0]);
@@ -37,19 +34,18 @@ static void tell_designs(struct cs_document *document, const struct cs_compariso
 {
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_SIZE_A_DESIGN), CS_ALIGN_START, 7},
-        {cs_doc_fixed(document, CS_T_FRONT_DOWNTIME), CS_ALIGN_START, 3},
+        {summary->name, CS_ALIGN_START, 3},
         {CS_SAID(document, CS_T_FRONT_AGAINST, {"letter", summary->pair.letters[0]}), CS_ALIGN_END,
          0},
-        {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, 0}};
+        {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, document->is_screen ? 4 : 0}};
     bool targets = false;
     double most = 1;
     for (size_t i = 0; i < summary->n_designs; i++) {
         most = fmax(most, summary->designs[i].service->downtime_us.value);
         targets = targets || summary->designs[i].standing != CS_STANDING_NONE;
     }
-    cs_summary_section(
-        document, "designs", cs_doc_fixed(document, CS_T_FRONT_DESIGNS),
-        CS_SAID(document, CS_T_FRONT_OF, {"name", summary->name}, {"unit", summary->unit}));
+    cs_summary_section(document, "designs", cs_doc_fixed(document, CS_T_FRONT_DESIGNS),
+                       summary->unit);
     cs_doc_table(document, NULL, columns, CS_LEN(columns) - !targets);
     for (size_t i = 0; i < summary->n_designs; i++) {
         const struct cs_design_row *row = &summary->designs[i];
@@ -77,11 +73,12 @@ static void tell_services(struct cs_document *document, const struct cs_comparis
 {
     const struct cs_pair *pair = &summary->pair;
     const struct cs_service_rows *rows = &summary->services;
-    const struct cs_column columns[] = {{cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 4},
-                                        {say_design(document, pair, 0), CS_ALIGN_END, 0},
-                                        {say_design(document, pair, 1), CS_ALIGN_END, 0},
-                                        {"", CS_ALIGN_START, 3},
-                                        {say_against(document, pair), CS_ALIGN_END, 4}};
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_START, 4},
+        {say_design(document, pair, 0), CS_ALIGN_END, 0},
+        {say_design(document, pair, 1), CS_ALIGN_END, 0},
+        {say_against(document, pair), CS_ALIGN_START, 4},
+        {"", CS_ALIGN_START, 3}};
     double most = 0;
     for (size_t i = 0; i < rows->count; i++) {
         most = fmax(most, fmax(rows->list[i].services[0]->downtime_us.value,
@@ -91,7 +88,7 @@ static void tell_services(struct cs_document *document, const struct cs_comparis
     cs_summary_section(document, "services", cs_doc_fixed(document, CS_T_FRONT_SERVICES),
                        CS_SAID(document, CS_T_FRONT_DOTS, {"unit", summary->unit},
                                {"one", pair->letters[0]}, {"other", pair->letters[1]}));
-    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    cs_doc_table(document, NULL, columns, CS_LEN(columns) - document->is_screen);
     cs_doc_set_ticks(document, scale.ticks, scale.count);
     for (size_t i = 0; i < rows->count; i++) {
         const struct cs_service_row *row = &rows->list[i];
@@ -102,10 +99,12 @@ static void tell_services(struct cs_document *document, const struct cs_comparis
         cs_tell_cell(document, row->name);
         cs_tell_cell(document, row->downtimes[0]);
         cs_tell_cell(document, row->downtimes[1]);
-        cs_tell_cell(document, "");
-        cs_doc_set_gauge(document, &gauge);
         cs_doc_add(document, row->difference,
                    cs_is_significant(row->means) ? CS_INK_BOLD : CS_INK_FAINT, 0);
+        if (!document->is_screen) {
+            cs_tell_cell(document, "");
+            cs_doc_set_gauge(document, &gauge);
+        }
     }
     cs_tell_optional(document, CS_INK_FAINT, summary->not_compared);
 }
@@ -166,41 +165,47 @@ static void tell_reasons(struct cs_document *document, const struct cs_compariso
     cs_doc_columns_end(document);
 }
 
-static void tell_advice(struct cs_document *document, const struct cs_comparison_summary *summary)
-{
-    cs_doc_section(document, "advice", CS_T_ADVICE);
-    cs_doc_recommendations(document);
-    for (size_t i = 0; i < summary->n_recommendations; i++) {
-        cs_doc_add(document, summary->recommendations[i].title, CS_INK_BOLD, 0);
-        cs_tell_cell(document, summary->recommendations[i].effect);
-        cs_doc_add(document, summary->recommendations[i].note, CS_INK_FAINT, 0);
-    }
-}
-
-void cs_comparison_on_page(struct cs_document *document,
-                           const struct cs_comparison_summary *summary)
+void cs_tell_comparison_summary(struct cs_document *document,
+                                const struct cs_comparison_summary *summary)
 {
     cs_doc_headline(document, CS_INK_BOLD, summary->verdict.headline, summary->verdict.sentence);
+    if (summary->is_compared && summary->pair.means != CS_MEANS_UNKNOWN) {
+        cs_doc_text(document, CS_INK_PLAIN, summary->conclusion); /* else the verdict has it */
+    }
+    cs_tell_paragraphs(document, &summary->warnings);
     if (!summary->is_compared) {
         return;
     }
-    if (summary->n_designs == 2) {
-        tell_facts(document, summary);
-    } else {
+    if (summary->n_designs > 2) {
         tell_designs(document, summary);
+    } else { /* the table of services has their figures */
+        cs_doc_gap(document);
+        cs_doc_facts(document);
+        for (int side = 0; side < 2; side++) {
+            cs_tell_cell(document, say_design(document, &summary->pair, side));
+            cs_tell_cell(document, summary->pair.titles[side]);
+        }
     }
-    tell_ranges(document, summary);
+    tell_services(document, summary);
     if (summary->targets.count > 0) {
         cs_doc_section(document, "targets", CS_T_TARGETS);
         cs_tell_target_rows(document, &summary->targets, summary->pair.letters);
     }
-    tell_services(document, summary);
-    cs_tell_paragraphs(document, &summary->warnings);
     if (summary->n_recommendations > 0) {
-        tell_advice(document, summary);
+        cs_doc_section(document, "advice", CS_T_ADVICE);
+        cs_tell_recommendations(document, summary);
     }
+    cs_doc_text(document, CS_INK_FAINT, summary->basis);
+}
+
+void cs_tell_comparison_reasons(struct cs_document *document,
+                                const struct cs_comparison_summary *summary)
+{
+    if (summary->n_designs == 2 && summary->n_facts > 0) {
+        tell_facts(document, summary);
+    }
+    tell_ranges(document, summary);
     if (summary->causes.count > 0) {
         tell_reasons(document, summary);
     }
-    cs_doc_text(document, CS_INK_FAINT, summary->basis);
 }

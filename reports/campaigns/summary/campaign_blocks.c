@@ -1,4 +1,4 @@
-/* The first page of an availability report. */
+/* The summary of a campaign, as a first screen or a first page. */
 #include <math.h>
 
 #include "reports/campaigns/summary/ranges.h"
@@ -16,9 +16,9 @@ static void tell_against_targets(struct cs_document *document, const struct cs_s
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 4},
         {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_END, 0},
-        {cs_doc_fixed(document, CS_T_FRONT_DOWNTIME), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_FRONT_90), CS_ALIGN_START, 4},
-        {cs_doc_fixed(document, CS_T_FRONT_RESULT), CS_ALIGN_START, 0}};
+        {cs_doc_fixed(document, CS_T_FRONT_RESULT), CS_ALIGN_START, document->is_screen ? 12 : 0}};
     double most = 0;
     for (size_t i = 0; i < rows->count; i++) {
         const struct cs_sizing_service *service = rows->list[i].services[0];
@@ -36,7 +36,7 @@ static void tell_against_targets(struct cs_document *document, const struct cs_s
         cs_doc_add(document, row->name, ink, 0);
         cs_doc_add(document,
                    has_target(row)
-                       ? cs_say_demand(document, row->services[0], CS_SIZING_AVAILABILITY)
+                       ? cs_say_target(document->arena, row->services[0]->target.availability)
                        : "",
                    ink, 0);
         cs_doc_add(document, row->downtimes[0], CS_INK_BOLD, 0);
@@ -73,21 +73,19 @@ static void tell_downtimes(struct cs_document *document, const struct cs_service
 
 static void tell_services(struct cs_document *document, const struct cs_campaign_summary *summary)
 {
-    const struct cs_sizing *sizing = summary->sizing;
     cs_summary_section(document, "answer",
                        summary->n_targets > 0 ? summary->score
                                               : cs_doc_fixed(document, CS_T_FRONT_SERVICES),
                        summary->unit);
     if (summary->has_availability_target) {
-        enum cs_fixed_text legend = sizing->doubt_high_us > 0 ? CS_T_FRONT_RANGE_IS
-                                                              : CS_T_FRONT_LEGEND;
         tell_against_targets(document, &summary->services);
-        cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, legend));
+        cs_tell_range_legend(document, true);
     } else {
         tell_downtimes(document, &summary->services);
     }
     cs_tell_optional(document, CS_INK_FAINT, summary->planned);
     if (summary->limits.count > 0) {
+        cs_doc_gap(document);
         cs_tell_target_rows(document, &summary->limits, NULL);
     }
 }
@@ -98,14 +96,12 @@ static void tell_causes(struct cs_document *document, const struct cs_campaign_s
 {
     const struct cs_sizing_service *service = summary->service;
     const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_FRONT_CAUSE), CS_ALIGN_START, 3},
+        {CS_SAID(document, CS_T_SIZE_FIRST_CAUSES,
+                 {"name", cs_service_label(document, service->subject)}),
+         CS_ALIGN_START, 3},
         {cs_doc_fixed(document, CS_T_FRONT_ONCE_IN), CS_ALIGN_START, 0},
         {cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_START, 2}};
-    cs_summary_section(document, "causes", cs_doc_fixed(document, CS_T_FRONT_CAUSES),
-                       CS_SAID(document, CS_T_FRONT_CAUSES_OF,
-                               {"name", cs_service_label(document, service->subject)},
-                               {"span", cs_service_downtime(document, service)},
-                               {"share", cs_service_availability(document, service)}));
+    cs_doc_section(document, "causes", CS_T_FRONT_CAUSES);
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t i = 0; i < summary->causes.count; i++) {
         const struct cs_cause_row *row = &summary->causes.list[i];
@@ -113,47 +109,6 @@ static void tell_causes(struct cs_document *document, const struct cs_campaign_s
         cs_tell_cell(document, row->period);
         cs_tell_bar(document, row->spans[0], row->parts[0], CS_INK_BOLD);
     }
-}
-
-static void tell_doubt(struct cs_document *document, const struct cs_campaign_summary *summary)
-{
-    struct cs_arena *arena = document->arena;
-    const struct cs_sizing_service *service = cs_sizing_headline(summary->sizing);
-    const struct cs_sizing_guess *guess = summary->doubt.guess;
-    double target = service->target.availability > 0 ? cs_allowed_downtime(service) : 0;
-    const struct cs_downtime_scale scale = cs_downtime_scale_to(
-        arena, fmax(fmax(guess->high_us, service->downtime_us.value), target));
-    const struct cs_gauge gauge = {.kind = CS_GAUGE_RANGE,
-                                   .at = cs_downtime_place(&scale, service->downtime_us.value),
-                                   .low = cs_downtime_place(&scale, guess->low_us),
-                                   .high = cs_downtime_place(&scale, guess->high_us),
-                                   .target = target > 0 ? cs_downtime_place(&scale, target) : -1};
-    const struct cs_column column = {cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_START,
-                                     1};
-    cs_doc_section(document, "uncertainty", CS_T_FRONT_UNCERTAINTY);
-    cs_doc_text(document, CS_INK_BOLD, summary->doubt.number);
-    cs_doc_text(document, CS_INK_PLAIN, summary->doubt.text);
-    cs_doc_table(document, NULL, &column, 1);
-    cs_tell_cell(document,
-                 CS_SAID(document, CS_T_SIZE_BETWEEN, {"low", cs_say_roughly(arena, guess->low_us)},
-                         {"high", cs_say_roughly(arena, guess->high_us)}));
-    cs_doc_set_gauge(document, &gauge);
-    cs_doc_set_ticks(document, scale.ticks, scale.count);
-    cs_doc_text(document, CS_INK_FAINT, summary->doubt.remedy);
-}
-
-static void tell_reasons(struct cs_document *document, const struct cs_campaign_summary *summary)
-{
-    enum { CAUSES_SHARE = 62 };
-    if (summary->doubt.guess == NULL) {
-        tell_causes(document, summary);
-        return;
-    }
-    cs_doc_columns(document, CAUSES_SHARE);
-    tell_causes(document, summary);
-    cs_doc_column(document);
-    tell_doubt(document, summary);
-    cs_doc_columns_end(document);
 }
 
 /* The first ones; the appendix has all. */
@@ -175,19 +130,23 @@ static void tell_advice(struct cs_document *document, const struct cs_sizing *si
     }
 }
 
-void cs_campaign_on_page(struct cs_document *document, const struct cs_campaign_summary *summary,
-                         const struct cs_advice_list *advice)
+void cs_tell_campaign_summary(struct cs_document *document,
+                              const struct cs_campaign_summary *summary,
+                              const struct cs_advice_list *advice)
 {
     cs_doc_headline(document, CS_INK_BOLD, summary->verdict.headline,
                     cs_join(document, summary->verdict.sentence, " ", summary->recording));
     if (summary->service == NULL) {
         return;
     }
-    tell_services(document, summary);
     cs_tell_paragraphs(document, &summary->warnings);
+    tell_services(document, summary);
     if (summary->causes.count > 0) {
-        tell_reasons(document, summary);
+        tell_causes(document, summary);
     }
+    cs_doc_section(document, "uncertainty", CS_T_FRONT_UNCERTAINTY);
+    cs_tell_optional(document, CS_INK_PLAIN, summary->doubt.paragraph);
+    cs_tell_optional(document, CS_INK_PLAIN, summary->statistics);
     if (advice != NULL && advice->count > 0) {
         tell_advice(document, summary->sizing, advice);
     }

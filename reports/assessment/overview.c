@@ -1,0 +1,117 @@
+/* The first screen of an assessment, which is also page one: the targets, the changes, their
+ * alternatives, and what the answer rests on. */
+#include "reports/assessment/layout.h"
+
+void cs_assessment_add_verdict(const struct cs_assessment_layout *layout)
+{
+    const struct cs_assessment_summary *summary = layout->summary;
+    cs_doc_headline(layout->document, CS_INK_BOLD, summary->headline,
+                    summary->sentence[0] == '\0' ? NULL : summary->sentence);
+}
+
+/* A limit for several types of failure names those that miss it. */
+static const char *say_result(const struct cs_document *words, const struct cs_goal_row *row,
+                              int side)
+{
+    const char *types = row->n_types > 1 ? cs_say_missed_types(words, row, side) : NULL;
+    return types == NULL ? row->results[side]
+                         : CS_SAID(words, CS_T_ASSESS_MISSED_TYPES, {"failure", types},
+                                   {"value", row->values[side]});
+}
+
+static void add_targets(const struct cs_assessment_layout *layout)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_goal_rows *rows = &layout->summary->goals;
+    const int sides = cs_assessment_sides(layout);
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, 6},
+        {cs_assessment_side(document, CS_BEFORE), CS_ALIGN_START, 5},
+        {cs_assessment_side(document, CS_AFTER), CS_ALIGN_START, 5}};
+    cs_doc_section(document, "targets", CS_T_TARGETS);
+    cs_doc_table(document, NULL, columns, 1 + (size_t)sides);
+    for (size_t i = 0; i < (document->is_screen ? rows->n_shown : rows->count); i++) {
+        const struct cs_goal_row *row = &rows->list[i];
+        cs_tell_cell(document, CS_SAID(document, CS_T_ASSESS_TYPES_OF,
+                                       {"name", cs_doc_sentence(document, row->in_text)},
+                                       {"target", row->target}));
+        for (int side = 0; side < sides; side++) {
+            cs_doc_add(document, say_result(document, row, side),
+                       cs_goal_ink(row->standings[side]->result), 0);
+        }
+    }
+    cs_tell_optional(document, CS_INK_FAINT, document->is_screen ? rows->left_out : NULL);
+}
+
+static void add_changes(const struct cs_assessment_layout *layout)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_assessment_summary *summary = layout->summary;
+    const struct cs_column columns[] = {
+        {"", CS_ALIGN_START, 0},
+        {cs_doc_fixed(document, CS_T_ASSESS_CHANGE), CS_ALIGN_START, 5},
+        {cs_doc_fixed(document, CS_T_ASSESS_PROTECTS), CS_ALIGN_START, 3},
+        {cs_doc_fixed(document, CS_T_ASSESS_COST), CS_ALIGN_END, 0}};
+    cs_doc_section(document, "changes", CS_T_ASSESS_STEPS);
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    for (size_t i = 0; i < summary->assessment->n_steps; i++) {
+        const struct cs_change_row *row = &summary->steps[i];
+        cs_tell_cell(document, row->number);
+        cs_tell_cell(document, row->title);
+        cs_tell_cell(document, row->against);
+        cs_tell_cell(document, row->cost);
+    }
+    cs_tell_optional(document, CS_INK_DOUBT, summary->harm);
+}
+
+static void add_alternatives(const struct cs_assessment_layout *layout)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_assessment_summary *summary = layout->summary;
+    const bool has_targets = summary->goals.count > 0;
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_ASSESS_ALTERNATIVE), CS_ALIGN_START, 3},
+        {cs_doc_fixed(document, CS_T_ASSESS_COST_IN_ALL), CS_ALIGN_START, 2},
+        {cs_doc_fixed(document, CS_T_WAYS_ROW_TARGETS), CS_ALIGN_START, 0}};
+    cs_doc_section(document, "alternatives", CS_T_ASSESS_ALTERNATIVES);
+    cs_doc_table(document, NULL, columns, CS_LEN(columns) - !has_targets);
+    for (size_t i = 0; i < summary->n_alternatives; i++) {
+        cs_tell_cell(document, summary->alternatives[i].title);
+        cs_tell_cell(document, summary->alternatives[i].cost);
+        if (has_targets) {
+            cs_tell_cell(document, summary->alternatives[i].met);
+        }
+    }
+    if (summary->assessment->architecture != NULL) {
+        cs_tell_optional(document, CS_INK_PLAIN, cs_say_other_risks(summary));
+    }
+}
+
+void cs_assessment_add_overview(const struct cs_assessment_layout *layout)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_assessment_summary *summary = layout->summary;
+    const bool needs_causes = summary->goals.count == 0 ||
+                              summary->assessment->verdict == CS_ASSESS_OUT_OF_REACH;
+    cs_tell_paragraphs(document, &summary->warnings);
+    if (summary->goals.count > 0) {
+        add_targets(layout);
+    }
+    if (summary->assessment->n_steps > 0) {
+        add_changes(layout);
+    }
+    if (summary->n_alternatives > 0) {
+        add_alternatives(layout);
+    }
+    cs_doc_section(document, "risks", CS_T_ASSESS_RISKS);
+    cs_tell_optional(document, CS_INK_PLAIN, needs_causes ? summary->remaining : NULL);
+    cs_tell_optional(document, CS_INK_PLAIN, summary->operators);
+    cs_tell_optional(document, CS_INK_PLAIN, summary->robustness);
+    const char *const notes[] = {summary->budget, summary->choice, summary->excluded,
+                                 needs_causes ? summary->not_tried : NULL, summary->basis};
+    const char *text = NULL;
+    for (size_t i = 0; i < CS_LEN(notes); i++) {
+        text = cs_join(document, text, " ", notes[i]);
+    }
+    cs_doc_text(document, CS_INK_FAINT, text);
+}

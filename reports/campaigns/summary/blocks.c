@@ -1,0 +1,123 @@
+/* Blocks that summaries share, and the summary of a sweep. */
+#include "reports/campaigns/summary/layout.h"
+#include "reports/campaigns/summary/parts.h"
+
+static enum cs_ink ink_of(enum cs_sizing_means means)
+{
+    return means == CS_MEANS_LESS   ? CS_INK_GOOD
+           : means == CS_MEANS_MORE ? CS_INK_BAD
+                                    : CS_INK_PLAIN;
+}
+
+void cs_tell_optional(struct cs_document *document, enum cs_ink ink, const char *text)
+{
+    if (text != NULL) {
+        cs_doc_text(document, ink, text);
+    }
+}
+
+void cs_tell_paragraphs(struct cs_document *document, const struct cs_paragraphs *paragraphs)
+{
+    for (size_t i = 0; i < paragraphs->count; i++) {
+        cs_doc_text(document, paragraphs->list[i].ink, paragraphs->list[i].text);
+    }
+}
+
+void cs_tell_sizing_verdict(struct cs_document *document, const struct cs_sizing_verdict *verdict)
+{
+    cs_doc_answer(document, verdict->ink, verdict->headline);
+    cs_tell_optional(document, CS_INK_PLAIN, verdict->sentence);
+}
+
+void cs_tell_target_rows(struct cs_document *document, const struct cs_target_rows *rows,
+                         const char *const *letters)
+{
+    size_t designs = letters == NULL ? 1 : 2;
+    struct cs_column columns[4] = {{cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 3},
+                                   {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, 3}};
+    for (size_t side = 0; side < designs; side++) {
+        columns[2 + side] = (struct cs_column){
+            letters == NULL ? cs_doc_fixed(document, CS_T_FRONT_RESULT)
+                            : CS_SAID(document, CS_T_FRONT_DESIGN, {"letter", letters[side]}),
+            CS_ALIGN_START, 4};
+    }
+    cs_doc_table(document, NULL, columns, 2 + designs);
+    for (size_t i = 0; i < rows->count; i++) {
+        const struct cs_target_row *row = &rows->list[i];
+        cs_tell_cell(document, row->name);
+        cs_tell_cell(document, row->target);
+        for (size_t side = 0; side < designs; side++) {
+            cs_doc_add(document, row->results[side], cs_standing_ink(row->standings[side]), 0);
+        }
+    }
+    cs_tell_optional(document, CS_INK_FAINT, rows->left_out);
+}
+
+/* ---- Comparisons ---- */
+
+/* The effect of the choice is left to the conclusion, which has the same figures. */
+void cs_tell_recommendations(struct cs_document *document,
+                             const struct cs_comparison_summary *summary)
+{
+    for (size_t i = 0; i < summary->n_recommendations; i++) {
+        const struct cs_sizing_recommendation *one = &summary->recommendations[i];
+        const char *text = i == 0 ? one->note : one->effect;
+        cs_doc_text(document, i == 0 ? CS_INK_BOLD : CS_INK_PLAIN,
+                    cs_arena_printf(document->arena, "%s.%s%s", one->title,
+                                    text[0] == '\0' ? "" : " ", text));
+    }
+}
+
+/* ---- Sweeps ---- */
+
+static void tell_steps(struct cs_document *document, const struct cs_sweep_summary *summary)
+{
+    size_t values = summary->sweep->paths[1] == NULL ? 1 : 2;
+    struct cs_column columns[4 + CS_MOST_SWEEP_OTHERS] = {{NULL, CS_ALIGN_START, 0}};
+    for (size_t i = 0; i < values; i++) {
+        columns[i] = (struct cs_column){cs_sweep_title(summary->sweep, i), CS_ALIGN_START, 1};
+    }
+    columns[values] = (struct cs_column){cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_END,
+                                         0};
+    columns[values + 1] = (struct cs_column){cs_doc_fixed(document, CS_T_SIZE_FIRST_DIFFERENCE),
+                                             CS_ALIGN_END, 0};
+    for (size_t i = 0; i < summary->n_others; i++) {
+        columns[values] = (struct cs_column){summary->name, CS_ALIGN_END, 1};
+        columns[values + 2 + i] = (struct cs_column){summary->others[i], CS_ALIGN_END, 1};
+    }
+    cs_doc_table(document,
+                 summary->n_others > 0 ? cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR) : NULL,
+                 columns, values + 2 + summary->n_others);
+    for (size_t i = 0; i < summary->n_steps; i++) {
+        const struct cs_step_row *row = &summary->steps[i];
+        for (size_t v = 0; v < values; v++) {
+            cs_tell_cell(document, row->step->values[v]);
+        }
+        cs_tell_cell(document, row->downtime);
+        cs_doc_add(document, row->difference, ink_of(row->means), 0);
+        for (size_t other = 0; other < summary->n_others; other++) {
+            cs_tell_cell(document, row->others[other]);
+        }
+    }
+    cs_tell_optional(document, CS_INK_PLAIN, summary->left_out);
+}
+
+void cs_tell_sweep_verdict(struct cs_document *document, const struct cs_sweep_summary *summary)
+{
+    const struct cs_paragraphs *verdict = &summary->verdict;
+    cs_doc_answer(document, verdict->list[0].ink, verdict->list[0].text);
+    cs_tell_paragraphs(document, &(struct cs_paragraphs){verdict->list + 1, verdict->count - 1});
+}
+
+void cs_sweep_on_terminal(struct cs_document *document, const struct cs_sweep_summary *summary)
+{
+    cs_tell_sweep_verdict(document, summary);
+    cs_tell_paragraphs(document, &summary->gaps);
+    cs_tell_paragraphs(document, &summary->warnings);
+    if (summary->n_steps > 0) {
+        cs_doc_gap(document);
+        tell_steps(document, summary);
+        cs_doc_gap(document);
+    }
+    cs_tell_paragraphs(document, &summary->reasons);
+}

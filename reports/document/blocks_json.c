@@ -1,0 +1,73 @@
+/* A document's blocks as JSON, which the page lays out. */
+#include <math.h>
+
+#include "reports/document/document.h"
+#include "sim/base/json_writer.h"
+
+static const char *const tones[CS_INKS] = {
+    [CS_INK_PLAIN] = "plain", [CS_INK_BOLD] = "bold",   [CS_INK_GOOD] = "good",
+    [CS_INK_BAD] = "bad",     [CS_INK_DOUBT] = "doubt", [CS_INK_FAINT] = "faint"};
+
+/* In thousandths of the column. */
+static void put_gauge(struct cs_text *out, const struct cs_gauge *gauge)
+{
+    cs_json_begin(out, "gauge", "{");
+    cs_json_integer(out, "at", lround(1000 * gauge->at));
+    cs_json_integer(out, "low", lround(1000 * gauge->low));
+    cs_json_integer(out, "high", lround(1000 * gauge->high));
+    if (gauge->target >= 0) {
+        cs_json_integer(out, "target", lround(1000 * gauge->target));
+    }
+    cs_text_puts(out, "}");
+}
+
+/* Its members, without the braces. */
+static void put_words(struct cs_text *out, const struct cs_words *words)
+{
+    cs_json_text(out, "text", words->text);
+    cs_json_text(out, "tone", tones[words->ink]);
+    if (words->gauge != NULL && words->gauge->kind == CS_GAUGE_RANGE) {
+        put_gauge(out, words->gauge);
+    }
+}
+
+static void put_table(struct cs_text *out, const struct cs_block *table)
+{
+    cs_json_begin(out, "columns", "[");
+    for (size_t i = 0; i < table->n_columns; i++) {
+        cs_json_text(out, NULL, table->columns[i].title);
+    }
+    cs_text_puts(out, "]");
+    cs_json_begin(out, "rows", "[");
+    for (size_t row = 0; row < table->n_words; row += table->n_columns) {
+        cs_json_begin(out, NULL, "[");
+        for (size_t i = 0; i < table->n_columns; i++) {
+            cs_json_begin(out, NULL, "{");
+            put_words(out, &table->words[row + i]);
+            cs_text_puts(out, "}");
+        }
+        cs_text_puts(out, "]");
+    }
+    cs_text_puts(out, "]");
+}
+
+void cs_document_json(struct cs_text *out, const struct cs_document *document)
+{
+    cs_json_begin(out, "blocks", "[");
+    for (size_t i = 0; i < document->count; i++) {
+        const struct cs_block *block = &document->blocks[i];
+        const bool is_heading = block->kind == CS_BLOCK_SECTION || block->kind == CS_BLOCK_HEADING;
+        if (block->kind == CS_BLOCK_TABLE) {
+            cs_json_begin(out, NULL, "{");
+            cs_json_text(out, "kind", "table");
+            put_table(out, block);
+            cs_text_puts(out, "}");
+        } else if (is_heading || (block->kind == CS_BLOCK_TEXT && block->words->text[0] != '\0')) {
+            cs_json_begin(out, NULL, "{");
+            cs_json_text(out, "kind", is_heading ? "heading" : "text");
+            put_words(out, block->words);
+            cs_text_puts(out, "}");
+        }
+    }
+    cs_text_puts(out, "]");
+}

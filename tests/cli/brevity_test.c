@@ -1,0 +1,48 @@
+/* How much the default outputs say: pages of documents, words of first screens. */
+#include <criterion/criterion.h>
+#include <stdlib.h>
+
+#include "tests/cli/test/suite_support.h"
+
+#define DESIGN(recorders)                                                                          \
+    "@ init design d.json --force --template xprotect --recording-servers " recorders              \
+    " --target 'Log in=99.97%' --target 'Log in=server 5m' --target Recording=99.9% "              \
+    "--target 'Recording=room 10m' >o; "
+#define PAGES          " --report r.pdf >o; pdfinfo r.pdf | awk '/^Pages/ { print \"pages:\", $2 }'"
+#define AT_MOST(words) " | wc -w | awk '{ print ($1 <= " words " ? \"short\" : $1) }'"
+
+Test(brevity, a_run_has_three_pages_and_each_says_that_it_is_simulated)
+{
+    expect("@ run " CS_SOURCE_DIR "/scenarios/xp-node-restart.json --confidentiality Confidential "
+           "--report-number R-2026-114" PAGES "; pdftotext r.pdf - | "
+           "grep -c 'Simulation result, not measured.*Confidential, report R-2026-114'",
+           0, "pages: 3\n3\n");
+}
+
+Test(brevity, architectures_have_three_pages)
+{
+    expect(DESIGN("4") "@ compare d.json --architectures --years 100" PAGES, 0, "pages: 3\n");
+}
+
+Test(brevity, an_assessment_has_the_test_plan_on_request)
+{
+    expect(
+        DESIGN(
+            "4") "for level in '' --full; do @ assess d.json --years 20 $level --report r.md >o; "
+                 "grep -c 'No such plan has run on a real cluster' r.md; done",
+        0, "0\n1\n");
+}
+
+Test(brevity, the_first_screen_of_assess_does_not_grow_with_the_recorders)
+{
+    expect(DESIGN("200") "@ assess d.json --years 20" AT_MOST("330"), 0, "short\n");
+}
+
+Test(brevity, a_setting_that_the_choice_does_without_is_named_with_its_saving)
+{
+    expect("@ init design d.json --nodes SRV --target 'Log in=99.9%' >o; "
+           "for without in witness monitoring; do @ compare d.json --architectures --years 100 "
+           "--forbid $without --width 900 | grep -c 'would save the choice another .*: Monitor'; "
+           "done; true",
+           0, "1\n0\n");
+}
