@@ -202,7 +202,7 @@ void cs_assessment_add_assumptions(const struct cs_assessment_layout *layout)
     cs_tell_optional(document, CS_INK_PLAIN, cs_say_forced(document, sizings[1]));
     cs_tell_optional(document, CS_INK_PLAIN, cs_say_takeover_failure(document, sizings[1]));
     cs_tell_optional(document, CS_INK_PLAIN, cs_assessment_takeovers(layout));
-    cs_tell_left_out(document, sizings, 1);
+    cs_tell_left_out(document, sizings, 1, !layout->is_terminal && !document->cover->is_full);
     if (layout->summary->robustness != NULL) {
         cs_assessment_add_doubts(layout);
     }

@@ -58,7 +58,7 @@ static const char *say_effect(const struct cs_assessment_summary *summary,
         text = cs_join(words, text, " ", say_difference(summary, s, alone));
     }
     text = cs_join(words, text, " ",
-                   cs_say_single_gains(summary, assessment->before.combination, alone));
+                   cs_say_single_gains(summary, assessment->before.combination, alone, true));
     return text != NULL ? text : CS_SAID(words, CS_T_ASSESS_NO_EFFECT, {"list", list});
 }
 

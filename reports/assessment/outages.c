@@ -139,8 +139,9 @@ const char *cs_say_exception(const struct cs_document *words, const struct cs_go
                          {"failure", say_types(words, missed)}, {"met", say_types(words, met)});
 }
 
-const char *cs_say_missed_types(const struct cs_document *words, const struct cs_goal_row *row,
-                                int side)
+/* "a storage or site failure": the types that miss the limit; NULL: none does. */
+static const char *say_missed_types(const struct cs_document *words, const struct cs_goal_row *row,
+                                    int side)
 {
     unsigned missed = 0;
     for (const struct cs_type_row *it = row->types; it < row->types + row->n_types; it++) {
@@ -150,17 +151,26 @@ const char *cs_say_missed_types(const struct cs_document *words, const struct cs
     return missed == 0 ? NULL : say_types(words, missed);
 }
 
+const char *cs_say_overall(const struct cs_assessment_summary *summary,
+                           const struct cs_goal_row *row, int side)
+{
+    const struct cs_document *words = summary->words;
+    const char *types = row->n_types > 1 ? say_missed_types(words, row, side) : NULL;
+    const char *text = types == NULL ? row->results[side]
+                                     : CS_SAID(words, CS_T_ASSESS_MISSED_TYPES, {"failure", types},
+                                               {"value", row->values[side]});
+    return with_frequency(summary, row->goal, text, &row->standings[side]->all);
+}
+
 const char *cs_say_missed_by(const struct cs_assessment_summary *summary,
                              const struct cs_goal_row *row, int side)
 {
     const struct cs_single_standing *all = &row->standings[side]->all;
     const struct cs_document *words = summary->words;
-    const char *often = all->misses > 0 ? say_frequency(summary, row->goal, all->misses) : NULL;
-    return cs_doc_sentence(
-        words, CS_SAID(words, often == NULL ? CS_T_ASSESS_MISSED_AFTER : CS_T_ASSESS_MISSED_OFTEN,
-                       {"name", row->in_text}, {"target", row->goal->text}, {"frequency", often},
-                       {"count", cs_doc_number(words, all->n_missed_by)},
-                       {"title", row->standings[side]->missed_by[0]}));
+    return cs_doc_sentence(words, CS_SAID(words, CS_T_ASSESS_MISSED_AFTER, {"name", row->in_text},
+                                          {"target", row->goal->text},
+                                          {"count", cs_doc_number(words, all->n_missed_by)},
+                                          {"title", row->standings[side]->missed_by[0]}));
 }
 
 /* ---- Gains ---- */
@@ -222,7 +232,8 @@ static bool is_harm(const struct cs_single_standing *from, const struct cs_singl
 
 /* Verdicts that improve come first. Each harm is told, at the end. */
 const char *cs_say_single_gains(const struct cs_assessment_summary *summary,
-                                const struct cs_combination *from, const struct cs_combination *to)
+                                const struct cs_combination *from, const struct cs_combination *to,
+                                bool only_verdicts)
 {
     const struct cs_assessment *assessment = summary->assessment;
     const char *text = NULL;
@@ -240,7 +251,8 @@ const char *cs_say_single_gains(const struct cs_assessment_summary *summary,
             int due = is_harm(before, after)            ? HARMS
                       : before->result == after->result ? GAINS
                                                         : VERDICTS;
-            const char *gain = due == pass ? say_gain(summary, goal, type, before, after) : NULL;
+            const bool is_told = due == pass && !(only_verdicts && before->result == after->result);
+            const char *gain = is_told ? say_gain(summary, goal, type, before, after) : NULL;
             if (gain != NULL && (text == NULL || strstr(text, gain) == NULL)) {
                 text = cs_join(summary->words, text, " ",
                                pass == HARMS ? CS_SAID(summary->words, CS_T_ASSESS_HARM_AFTER,

@@ -9,16 +9,6 @@ void cs_assessment_add_verdict(const struct cs_assessment_layout *layout)
                     summary->sentence[0] == '\0' ? NULL : summary->sentence);
 }
 
-/* A limit for several types of failure names those that miss it. */
-static const char *say_result(const struct cs_document *words, const struct cs_goal_row *row,
-                              int side)
-{
-    const char *types = row->n_types > 1 ? cs_say_missed_types(words, row, side) : NULL;
-    return types == NULL ? row->results[side]
-                         : CS_SAID(words, CS_T_ASSESS_MISSED_TYPES, {"failure", types},
-                                   {"value", row->values[side]});
-}
-
 static void add_targets(const struct cs_assessment_layout *layout)
 {
     struct cs_document *document = layout->document;
@@ -36,7 +26,7 @@ static void add_targets(const struct cs_assessment_layout *layout)
                                        {"name", cs_doc_sentence(document, row->in_text)},
                                        {"target", row->target}));
         for (int side = 0; side < sides; side++) {
-            cs_doc_add(document, say_result(document, row, side),
+            cs_doc_add(document, cs_say_overall(layout->summary, row, side),
                        cs_goal_ink(row->standings[side]->result), 0);
         }
     }

@@ -165,8 +165,8 @@ static const char *say_reason(const struct cs_assessment_summary *summary,
 {
     const struct cs_document *words = summary->words;
     const char *flaw = step->upgrades[0]->flaw;
-    const char *effects = cs_join(words, cs_say_single_gains(summary, from, step->reached), " ",
-                                  say_harm(summary, from, step->reached, step->is_same));
+    const char *effects = cs_join(words, cs_say_single_gains(summary, from, step->reached, false),
+                                  " ", say_harm(summary, from, step->reached, step->is_same));
     bool is_same = effects == NULL;
     for (size_t s = 0; s < summary->assessment->n_subjects; s++) {
         is_same = is_same && step->is_same[s];

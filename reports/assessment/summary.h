@@ -170,18 +170,19 @@ void cs_select_types(const struct cs_assessment_summary *summary, struct cs_goal
 const char *cs_say_exception(const struct cs_document *words, const struct cs_goal_row *row,
                              int side);
 
-/* "a storage or site failure": the types that miss the limit; NULL: none does. */
-const char *cs_say_missed_types(const struct cs_document *words, const struct cs_goal_row *row,
-                                int side);
+/* The target's result, with the types of failure that miss its limit, and how often they do. */
+const char *cs_say_overall(const struct cs_assessment_summary *summary,
+                           const struct cs_goal_row *row, int side);
 
-/* A sentence on the single failures that miss the target, by how much and how often; there must be
- * one. */
+/* A sentence on the single failures that miss the target; there must be one. */
 const char *cs_say_missed_by(const struct cs_assessment_summary *summary,
                              const struct cs_goal_row *row, int side);
 
-/* Sentences on what changes for such limits from one design to another; NULL: nothing notable. */
+/* Sentences on what changes for such limits from one design to another; NULL: nothing notable.
+ * `only_verdicts` is for screened designs, whose frequencies rest on too few runs. */
 const char *cs_say_single_gains(const struct cs_assessment_summary *summary,
-                                const struct cs_combination *from, const struct cs_combination *to);
+                                const struct cs_combination *from, const struct cs_combination *to,
+                                bool only_verdicts);
 
 /* ---- steps.c ---- */
 

@@ -40,6 +40,14 @@ static void add_list(struct cs_document *document, const struct cs_weak_list *li
     }
 }
 
+/* Whether even its largest weak point is known to cause an outage less than once in 1,000 years. */
+static bool are_rare(const struct cs_weak_list *list)
+{
+    const double rare = 1e-3;
+    return list->count == 0 ||
+           (list->rows[0]->period != NULL && list->rows[0]->finding->outages_per_year < rare);
+}
+
 void cs_assessment_add_weak_points(const struct cs_assessment_layout *layout)
 {
     struct cs_document *document = layout->document;
@@ -57,8 +65,12 @@ void cs_assessment_add_weak_points(const struct cs_assessment_layout *layout)
             {cs_doc_fixed(document, CS_T_FRONT_ONCE_IN), CS_ALIGN_END, 0}};
         cs_doc_table(document, NULL, columns, CS_LEN(columns));
         for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {
-            add_list(document, &weak->lists[kind], weak->lists[kind].title,
-                     kind == CS_WEAK_SINGLE ? MOST_SINGLES : MOST_PAIRS);
+            const struct cs_weak_list *list = &weak->lists[kind];
+            if (kind == CS_WEAK_SINGLE || layout->is_terminal || document->cover->is_full ||
+                !are_rare(list)) {
+                add_list(document, list, list->title,
+                         kind == CS_WEAK_SINGLE ? MOST_SINGLES : MOST_PAIRS);
+            }
         }
         if (cs_assessment_sides(layout) > 1) {
             add_list(document, &summarize(layout, CS_AFTER)->lists[CS_WEAK_SINGLE],

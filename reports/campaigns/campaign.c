@@ -345,7 +345,7 @@ static void tell_report(struct cs_document *document, const struct cs_sizing *si
     if (!cs_has_appendix(wish->cover)) {
         if (!wish->cover->is_short) {
             cs_tell_processes(document, sizing, wish);
-            cs_tell_left_out(document, &sizing, 1);
+            cs_tell_left_out(document, &sizing, 1, cs_is_for_customer(wish));
         }
         cs_tell_commands(document, &sizing, 1);
         return;
@@ -362,7 +362,7 @@ static void tell_report(struct cs_document *document, const struct cs_sizing *si
         cs_tell_rates(document, sizing);
     }
     cs_tell_processes(document, sizing, wish);
-    cs_tell_left_out(document, &sizing, 1);
+    cs_tell_left_out(document, &sizing, 1, cs_is_for_customer(wish));
     if (!cs_is_for_customer(wish)) {
         cs_tell_worst(document, sizing, wish);
     }
@@ -396,7 +396,7 @@ struct cs_document *cs_tell_sizing(struct cs_arena *arena, const struct cs_sizin
     }
     cs_tell_rates(document, sizing);
     cs_tell_processes(document, sizing, wish);
-    cs_tell_left_out(document, &sizing, 1);
+    cs_tell_left_out(document, &sizing, 1, cs_is_for_customer(wish));
     cs_tell_worst(document, sizing, wish);
     cs_tell_method(document, &sizing, 1, wish);
     cs_tell_notes(document, sizing);

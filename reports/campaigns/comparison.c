@@ -396,7 +396,8 @@ static void tell_failures(struct cs_document *document,
                                            {"name", cs_design_label(document, comparison, i)}));
         }
     }
-    cs_tell_left_out(document, comparison->designs, comparison->n_designs);
+    cs_tell_left_out(document, comparison->designs, comparison->n_designs,
+                     cs_is_for_customer(wish));
 }
 
 static void tell_rest(struct cs_document *document, const struct cs_sizing_comparison *comparison,

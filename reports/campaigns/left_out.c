@@ -3,6 +3,7 @@
 
 #include "reports/campaigns/summary/parts.h"
 #include "reports/campaigns/tell.h"
+#include "sim/base/caseless.h"
 
 enum { PARTS_NAMED = 4 };
 
@@ -56,9 +57,36 @@ static bool has_same_parts(const struct kind *a, const struct kind *b)
     return same;
 }
 
+static bool has_rate(const struct cs_sizing *const *sizings, size_t count, const char *kind)
+{
+    bool has = false;
+    for (size_t i = 0; i < count; i++) {
+        for (size_t p = 0; p < sizings[i]->n_processes; p++) {
+            const struct cs_sizing_process *it = &sizings[i]->processes[p];
+            has = has || (cs_same_name(it->kind_title, kind) && strcmp(it->every, "never") != 0);
+        }
+    }
+    return has;
+}
+
+/* Only the kinds, with their parts if other parts have a rate. */
+static void name_unrated(struct cs_document *document, const struct cs_sizing *const *sizings,
+                         size_t n_sizings, const struct kind *kinds, size_t count)
+{
+    const char *titles = NULL;
+    for (const struct kind *it = kinds; it < kinds + count; it++) {
+        titles = cs_join(document, titles, "; ",
+                         it->n_parts > 0 && has_rate(sizings, n_sizings, it->title)
+                             ? CS_SAID(document, CS_T_WAYS_WITH, {"text", it->title},
+                                       {"detail", cs_say_parts(document, it->parts, it->n_parts)})
+                             : it->title);
+    }
+    cs_doc_text(document, CS_INK_FAINT, titles);
+}
+
 /* Failures of the same parts share a row. */
 static void tell_unrated(struct cs_document *document, const struct cs_sizing *const *sizings,
-                         size_t n_sizings, size_t room)
+                         size_t n_sizings, size_t room, bool is_brief)
 {
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_SIZE_FAILURE), CS_ALIGN_START, 1},
@@ -71,6 +99,10 @@ static void tell_unrated(struct cs_document *document, const struct cs_sizing *c
     cs_doc_text(
         document, CS_INK_PLAIN,
         cs_doc_fixed(document, n_sizings == 1 ? CS_T_SIZE_UNRATED : CS_T_SIZE_UNRATED_IN_ANY));
+    if (is_brief) {
+        name_unrated(document, sizings, n_sizings, kinds, count);
+        return;
+    }
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t i = 0; i < count; i++) {
         const char *titles = NULL;
@@ -103,7 +135,7 @@ static bool is_left_out(const struct cs_sizing *const *sizings, size_t count, co
 }
 
 void cs_tell_left_out(struct cs_document *document, const struct cs_sizing *const *sizings,
-                      size_t count)
+                      size_t count, bool is_brief)
 {
     const char *list = NULL;
     size_t unrated = 0;
@@ -120,7 +152,7 @@ void cs_tell_left_out(struct cs_document *document, const struct cs_sizing *cons
         cs_doc_section(document, "not-included", CS_T_SIZE_NOT_INCLUDED);
     }
     if (unrated > 0) {
-        tell_unrated(document, sizings, count, unrated);
+        tell_unrated(document, sizings, count, unrated, is_brief);
     }
     if (list != NULL) {
         cs_doc_text(document, CS_INK_PLAIN, CS_SAID(document, CS_T_SIZE_LEFT_OUT, {"names", list}));

@@ -252,7 +252,7 @@ struct cs_document *cs_tell_sweep(struct cs_arena *arena, const struct cs_sizing
     }
     const struct cs_sizing *whole = cs_sizing_whole(arena, sizings, sweep->n_steps);
     cs_tell_processes(document, whole, wish);
-    cs_tell_left_out(document, sizings, sweep->n_steps);
+    cs_tell_left_out(document, sizings, sweep->n_steps, cs_is_for_customer(wish));
     cs_tell_method(document, sizings, sweep->n_steps, wish);
     cs_tell_notes(document, whole);
     cs_tell_commands(document, sizings, sweep->n_steps);

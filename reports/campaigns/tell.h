@@ -233,9 +233,10 @@ void cs_tell_processes(struct cs_document *document, const struct cs_sizing *siz
 /* More of them below a line that says whose they are. */
 void cs_tell_more_processes(struct cs_document *document, const struct cs_sizing *sizing,
                             const struct cs_sizing_wish *wish, const char *whose);
-/* The failures that any of the results doesn't include; nothing if there are none. */
+/* The failures that any of the results doesn't include; nothing if there are none. `is_brief`
+ * leaves out their parts. */
 void cs_tell_left_out(struct cs_document *document, const struct cs_sizing *const *sizings,
-                      size_t count);
+                      size_t count, bool is_brief);
 void cs_tell_worst(struct cs_document *document, const struct cs_sizing *sizing,
                    const struct cs_sizing_wish *wish);
 void cs_tell_method(struct cs_document *document, const struct cs_sizing *const *sizings,

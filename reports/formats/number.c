@@ -17,7 +17,6 @@ const char *cs_footer_notice(const struct cs_document *document)
 {
     const char *own = cs_with_report_number(document, document->cover->confidentiality);
     const char *note = cs_doc_fixed(document, CS_T_SIMULATED);
-    return own == NULL || own[0] == '\0'
-               ? note
-               : cs_arena_printf(document->arena, "%s \xc2\xb7 %s", note, own);
+    return own == NULL || own[0] == '\0' ? note
+                                         : cs_arena_printf(document->arena, "%s %s", note, own);
 }

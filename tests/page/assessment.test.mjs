@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { look } from '../browser/browser.mjs';
 import { countOf, hold, release } from './commands.mjs';
-import { button, click, enter, headline, opening, reload, run, saved, stateOf, tab, tableIn, told }
+import { blockCells, button, cellsOf, click, enter, headline, opening, reload, run, saved, stateOf, tab, told }
     from './page.mjs';
 
 const GUIDE = JSON.parse(await readFile('scenarios/designs/xprotect.json', 'utf8'));
@@ -16,7 +16,6 @@ const FORBIDDEN = CHANGES.map(({ id }) => id).filter(id => !ALLOWED.includes(id)
 const YEARS = '200';
 const OPTIONS = [...FORBIDDEN.flatMap(id => ['--forbid', id]), '--years', YEARS];
 
-const region = (page, name) => page.getByRole('region', { name, exact: true });
 const progress = page => page.getByRole('progressbar', { name: 'Simulation' });
 const allowed = (page, id) => page.getByRole('checkbox', { name: titleOf(id), exact: true });
 const price = (page, id) => page.getByRole('textbox', { name: `Price: ${titleOf(id)}`, exact: true });
@@ -59,16 +58,12 @@ test('an assessment is that of the command line', context => opening(async page 
 
     await context.test('it shows the verdict, the steps and the targets', async () => {
         assert.equal(await headline(page).textContent(), summary.headline);
-        const steps = (await tableIn(region(page, 'Steps'))).slice(1, 1 + summary.steps.length);
-        assert.deepEqual(steps.map(row => [summary.subjects.map(({ name }) => row[name]), row.Cost]),
-            summary.steps.map(({ figures, cost }) => [figures, cost]));
-        assert.ok(steps.some(({ Cost }) => Cost.includes('EUR')));
-        const rows = await tableIn(region(page, 'Targets'));
-        assert.equal(rows[0][summary.start.title], `✕ ${summary.targets[0].before}`);
-        assert.deepEqual(rows.map(({ Target }) => Target), summary.targets.flatMap(
-            ({ name, target, types }) => [`${name}: ${target}`, ...(types.length > 1 ? types : []).map(({ label }) => label)]));
-        assert.equal(await region(page, 'What remains').locator('p').textContent(), summary.remaining);
-        assert.equal(await region(page, 'How sure it is').locator('p').textContent(), summary.robustness);
+        const cells = await blockCells(page);
+        assert.deepEqual(cells, cellsOf(summary.blocks));
+        assert.ok(summary.steps.every(({ title, cost }) => cells.includes(title) && cells.includes(cost)));
+        assert.ok(cells.some(text => text.includes('EUR')));
+        await page.getByText(summary.remaining).waitFor();
+        await page.getByText(summary.robustness).waitFor();
     });
 
     await context.test('it fits phones and narrow windows, in both themes', async () => {

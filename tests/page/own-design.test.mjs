@@ -140,6 +140,10 @@ test('failure rates and repair times go into the design, the most uncertain firs
     assert.deepEqual([await years.inputValue(), await hours.inputValue()], ['2.5', '1.5']);
     await enter(years, '');
     await enter(hours, '');
+    const observed = rates.getByLabel(/^Observed: Server hardware/);
+    await enter(observed, '2 in 30 years');
+    assert.deepEqual((await designOf(page)).Failures, { ServerHardware: { Observed: '2 in 30 years' } });
+    await enter(observed, '');
     assert.equal((await designOf(page)).Failures, undefined);
 }, { fragment: '#availability', held: /^compare/ }));
 

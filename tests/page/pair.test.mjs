@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { idle } from './commands.mjs';
-import { choose, click, component, enter, fail, open, opening, saved, stateOf, tab, told } from './page.mjs';
+import { blockCells, cellsOf, choose, click, component, enter, fail, open, opening, saved, stateOf, tab, told } from './page.mjs';
 
 async function select(page, group, name) {
     await page.getByRole('group', { name: group, exact: true }).getByLabel(name, { exact: true }).click();
@@ -38,11 +38,10 @@ const withFewYears = args => args.map((arg, at) => (args[at - 1] === '--years' ?
 
 test('architectures are compared as on the command line, saved, and opened', () => opening(async page => {
     await click(page, 'Compare architectures');
-    const { architectures: { table, ways } } =
+    const { architectures: { blocks, ways } } =
         await told('compare', design, '--architectures', '--years', '20');
-    const cells = await page.getByRole('group', { name: 'All architectures' }).locator('tbody td').allTextContents();
-    const plain = text => text.replaceAll('\xa0', ' ');
-    assert.deepEqual(cells.map(plain), table.rows.flatMap(row => [row.asDesigned, ...row.cells].map(plain)));
+    await page.locator('.blocks .gauge').first().waitFor();
+    assert.deepEqual(await blockCells(page), cellsOf(blocks));
     const pair = ways.find(({ id }) => id === 'failover-pair');
     await click(page, 'Save the comparison');
     assert.ok((await saved(page, 'Save as HTML')).includes(pair.title));

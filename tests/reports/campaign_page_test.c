@@ -58,9 +58,9 @@ Test(campaign_page, the_most_important_missed_target_is_the_headline)
     set_target(sizing, 2, 500 * MINUTE, CS_TARGET_MET);
     EXPECT_PAGE(sizing, "**Log-in misses its target of 99.9804 % by 10 min of downtime per year.**",
                 " Also missed: Configuration.", "\n## 2 of 3 targets missed (",
-                "| **Missed by 10 min** |\n| **Configuration** | **99.9968 %** | **57 min** "
-                "| 10 min to 5 h | **Missed by 40 min** |\n| Live and playback | ",
-                "\n| Events and alarms | 99.9049 % | **38 min** | 10 min to 5 h | Met |\n",
+                "| **Missed by 10 min** | 10 min to 5 h |\n| **Configuration** | **99.9968 %** | "
+                "**57 min** | **Missed by 40 min** | 10 min to 5 h |\n| Live and playback | ",
+                "\n| Events and alarms | 99.9049 % | **38 min** | Met | 10 min to 5 h |\n",
                 "\nDot: downtime. Line: target.");
     cs_arena_free(arena);
 }

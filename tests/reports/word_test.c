@@ -205,7 +205,7 @@ Test(word, the_last_upright_section_gives_page_header_and_footer)
     cr_expect_eq(count("word/header1.xml", "Old") + count("word/header1.xml", "PlcHdr"), 0);
     cr_expect_eq(count("word/_rels/header1.xml.rels", "\"media/template1.png\""), 1);
     cr_expect_str_eq(part("word/media/template1.png"), "picture\n");
-    cr_expect_eq(count("word/footer1.xml", "Söhne") + count("word/footer1.xml", " · Secret<"), 2);
+    cr_expect_eq(count("word/footer1.xml", "Söhne") + count("word/footer1.xml", ". Secret<"), 2);
     cr_expect_eq(count("word/footer1.xml", "> PAGE <"), 1, "the template has no page number");
 }
 

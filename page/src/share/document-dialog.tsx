@@ -159,7 +159,7 @@ export function DocumentDialog({ program, title, offers, first, children, more, 
                 <CoverFields hasConclusion={offer.hasConclusion} onError={fail} />
             </div>
             <Sections draft={draft} isComing={isComing}>
-                <Check label="Appendix for specialists" checked={isFull} onChange={setIsFull} />
+                <Check label="With appendix" checked={isFull} onChange={setIsFull} />
             </Sections>
             <div class="saving">
                 {problem && (

@@ -52,9 +52,8 @@ static const char *say_statistics(const struct cs_document *words,
     const char *text = NULL;
     if (service->seen > 0 && service->downtime_us.known) {
         const struct cs_said span = cs_say_spans(words->arena, &service->downtime_us);
-        /* Otherwise the verdict or the table has the range. */
-        bool has_range = summary->n_targets > 0 && !(service->target.availability > 0) &&
-                         service == cs_sizing_headline(sizing);
+        /* without targets, the verdict has the range */
+        bool has_range = summary->n_targets > 0 && service == cs_sizing_headline(sizing);
         const struct cs_sizing_sensitivity *range = &service->sensitivity;
         /* Beside a range ten times as wide, the interval would only feign precision. */
         if (10 * (service->downtime_us.high - service->downtime_us.low) >

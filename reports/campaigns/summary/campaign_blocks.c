@@ -17,8 +17,8 @@ static void tell_against_targets(struct cs_document *document, const struct cs_s
         {cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 4},
         {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_END, 0},
-        {cs_doc_fixed(document, CS_T_FRONT_90), CS_ALIGN_START, 4},
-        {cs_doc_fixed(document, CS_T_FRONT_RESULT), CS_ALIGN_START, document->is_screen ? 12 : 0}};
+        {cs_doc_fixed(document, CS_T_FRONT_RESULT), CS_ALIGN_START, document->is_screen ? 4 : 0},
+        {cs_doc_fixed(document, CS_T_FRONT_90), CS_ALIGN_START, 4}};
     double most = 0;
     for (size_t i = 0; i < rows->count; i++) {
         const struct cs_sizing_service *service = rows->list[i].services[0];
@@ -28,7 +28,7 @@ static void tell_against_targets(struct cs_document *document, const struct cs_s
         }
     }
     const struct cs_downtime_scale scale = cs_downtime_scale_to(document->arena, most);
-    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    cs_doc_table(document, NULL, columns, CS_LEN(columns) - document->is_screen);
     cs_doc_set_ticks(document, scale.ticks, scale.count);
     for (size_t i = 0; i < rows->count; i++) {
         const struct cs_service_row *row = &rows->list[i];
@@ -43,9 +43,11 @@ static void tell_against_targets(struct cs_document *document, const struct cs_s
         const char *range = cs_say_plausible(document, row->services[0]);
         struct cs_gauge gauge = cs_range_gauge(&scale, row->services[0]);
         gauge.target = has_target(row) ? gauge.target : -1;
-        cs_tell_cell(document, range == NULL ? "" : range);
-        cs_doc_set_gauge(document, &gauge);
         cs_doc_add(document, row->result, cs_standing_ink(row->standing), 0);
+        if (!document->is_screen) {
+            cs_tell_cell(document, range == NULL ? "" : range);
+            cs_doc_set_gauge(document, &gauge);
+        }
     }
 }
 

@@ -51,8 +51,13 @@ static void find_rows(struct timeline *timeline)
             is_due = timeline->rows[k].served != row->served;
         }
         if (is_due) {
+            const bool is_for_data = row->harm == NULL && row->target != NULL &&
+                                     row->target->kind == CS_TARGET_DATA;
             timeline->rows[timeline->n_rows++] = (struct row){
-                row->served, row->name,
+                row->served,
+                is_for_data
+                    ? cs_summary_name(timeline->summary->report, services, row->served, row->count)
+                    : row->name,
                 row->harm != NULL ? 0 : cs_missed_limit(services->targets, row->served->told->id),
                 cs_row_is_loss(row) ? cs_summary_figure(timeline->summary->report, row) : NULL};
         }

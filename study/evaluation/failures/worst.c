@@ -352,6 +352,10 @@ static void find_costs(const struct trying *t, struct trial *trial)
     }
     find_late_costs(t, trial, replication);
     judge_repairs(t, trial, replication);
+    for (struct tally *it = trial->tallies; it < trial->tallies + services; it++) {
+        /* The repair comes before the outage. For one that lasts, 0 would mean "unknown". */
+        it->mean = it->lasting > 0 && it->mean == 0.0 ? 1.0 : it->mean;
+    }
 }
 
 /* ---- Placements ---- */

@@ -86,7 +86,7 @@ Test(years_targets, can_differ_by_type_of_failure)
 Test(years_targets, say_which_assumption_decides)
 {
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.96%' --width 999",
-           "The target is met in 1 of 10 plausible cases.", "  3 to 15 h  ",
+           "The target is met in 1 of 10 plausible cases.", "Plausible range: 3 to 15 h a year.",
            "Find out first: the MTBF of storage failure (assumed: 5 years).");
 }
 

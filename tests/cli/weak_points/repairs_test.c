@@ -81,3 +81,10 @@ Test(weak_repairs, the_worst_outage_is_the_one_that_ends_worst_not_the_most_freq
            "jq -r '.before.givenTargets[0].types[0].worst'",
            0, "Faulty update (App Service)");
 }
+
+Test(weak_repairs, an_outage_that_the_repair_prevents_is_not_ranked_as_unknown)
+{
+    expect("@ init design d.json --template xprotect --target 'Events and alarms=10m' >o; "
+           "@ weak-points d.json --single-only --json | jq -r '.findings[0].title'",
+           0, "Storage failure\n");
+}
