@@ -184,11 +184,12 @@ typed ".\\clustersim run $restart --quiet --title \"the 'new' one\" --report r.m
 ! grep 'double quotes' out || fail "single quotes in double quotes are taken for a mistake"
 
 # PowerShell starts a program by its absolute path.
-says 0 '  .\clustersim run ' typed "\"%CD%\\clustersim.exe\" run $restart --runs 1"
+review='check scenarios\designs\xprotect.json'
+says 0 '  .\clustersim check ' typed "\"%CD%\\clustersim.exe\" $review"
 mkdir 'Program Files'
 cp clustersim.exe 'Program Files/'
 ln -sfn "$here" "$WINEPREFIX/dosdevices/t:"
-says 0 '  T:\"Program Files"\clustersim run ' typed "\"T:\\Program Files\\clustersim.exe\" run $restart --runs 1"
-WINEPATH='T:\Program Files' says 0 '  clustersim run ' \
-    typed "\"T:\\Program Files\\clustersim.exe\" run $restart --runs 1"
+says 0 '  T:\"Program Files"\clustersim check ' typed "\"T:\\Program Files\\clustersim.exe\" $review"
+WINEPATH='T:\Program Files' says 0 '  clustersim check ' \
+    typed "\"T:\\Program Files\\clustersim.exe\" $review"
 exit $bad

@@ -225,6 +225,8 @@ Test(replica_operator, knows_whether_the_primary_has_a_partner, .init = begin, .
     cr_expect(cs_has_automatic_partner(scenario_with(THIRD MANUAL(1), "")->design->sql.groups));
     cr_expect(!cs_has_automatic_partner(
         scenario_with(MANUAL(0) ",'Groups[SQL Server].OwnerNode':'N2'", "")->design->sql.groups));
+    cr_expect_eq(cs_automatic_nodes(world_at(CS_MINUTE, "", ""), 0), 3);
+    cr_expect_eq(cs_automatic_nodes(world_at(CS_MINUTE, MANUAL(1), ""), 0), 1);
     cr_expect(
         !cs_is_equal_replica(scenario_with(AG1("ClientConnectTimeout':1"), "")->design, 0, 1));
 }

@@ -46,7 +46,7 @@ export const CASES = {
     WITNESS: made('quorum-2', { 'Cluster.LowerQuorumPriorityNodeID': 2 }, LOSE_N1),
     WITNESS_OUTSIDE: library('quorum/witness-share-on-a-node'),
     START: small({}, app('10m', 'BreakService'), KILL, app('20m', 'RepairService')),
-    RUNBOOK: library('sql-replicas/ag-asynchronous'),
+    RUNBOOK: { ...library('sql-replicas/ag-asynchronous'), actions: [LOSE_N1] },
     START_FAILED: library('xprotect/xp-six-hour-threshold'),
     RESTART: small({ [`${APP}RestartAction`]: 0 }, KILL),
     STAY: made('xprotect', { [`${SQL_ROLE}Resources[SQL Server Agent].RestartAction`]: 2 },

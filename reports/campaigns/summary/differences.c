@@ -220,8 +220,8 @@ static const struct cs_sizing_guess *find_widest(const struct cs_pair *pair,
     const struct cs_sizing_guess *widest = NULL;
     for (int side = 0; side < 2; side++) {
         const struct cs_sizing_sensitivity *own = &pair->services[side]->sensitivity;
-        for (const struct cs_sizing_guess *it = own->guesses; it < own->guesses + own->n_guesses;
-             it++) {
+        for (size_t i = 0; i < own->n_guesses; i++) {
+            const struct cs_sizing_guess *it = &own->guesses[i];
             const double width = fabs(difference_at(pair, it->key, true) -
                                       difference_at(pair, it->key, false));
             if (width > *least && (but == NULL || (strcmp(but->key, it->key) != 0 &&
