@@ -21,18 +21,20 @@ set(CS_MUTANTS "" CACHE PATH "Models that tests/mutation/mutants.pl made, in pla
 set(REPORTS reports/language reports/story reports/document reports/pictures reports/formats/pdf
             reports/formats reports/campaigns reports/review reports/suite reports/weak_points
             reports/acceptance reports/assessment reports/incident)
-set(LAYERS sim/base vocabulary sim/trace sim/kernel models scenarios campaign oracle outcome import
-           ${REPORTS} study cli/mpi cli)
+set(LAYERS sim/base sim/zip vocabulary sim/trace sim/kernel models scenarios campaign oracle outcome
+           import ${REPORTS} study cli/mpi cli)
 set(SEES_sim/base    "")
+set(SEES_sim/zip     sim/base)
 set(SEES_vocabulary  sim/base)
 set(SEES_sim/trace   sim/base vocabulary/failure_types.h)
 set(SEES_sim/kernel  sim/base sim/trace)
 set(SEES_models      sim/base vocabulary sim/trace sim/kernel)
-set(SEES_scenarios   sim/base vocabulary sim/trace sim/kernel models)
+set(SEES_scenarios   sim/base vocabulary sim/trace sim/kernel models import/recorders/result.h)
 set(SEES_campaign    sim/base vocabulary sim/trace sim/kernel models)
 # Names only: what parts and verbs do, the oracle knows by itself.
 set(SEES_oracle      sim/base sim/trace vocabulary/parts.h vocabulary/verbs.h vocabulary/failure_types.h)
-set(SEES_import      sim/base vocabulary sim/trace models/design/props.def)  # what a design can hold
+set(SEES_import      sim/base sim/zip vocabulary sim/trace
+                     models/design/props.def)  # what a design can hold
 # What a run did to users, as data.
 set(SEES_outcome     sim/base vocabulary sim/trace oracle/verdict.h)
 # A report: first what is said, then what it looks like. Each of these sees those before it.
@@ -41,7 +43,8 @@ set(SEES_reports/story    ${SEES_reports/language} reports/language)
 set(SEES_reports/document ${SEES_reports/story} reports/story study/advice/result.h)
 set(SEES_reports/pictures ${SEES_reports/document} reports/document)
 set(SEES_reports/formats/pdf sim/base)
-set(SEES_reports/formats  ${SEES_reports/pictures} reports/pictures reports/formats/pdf/pdf.h)
+set(SEES_reports/formats  ${SEES_reports/pictures} reports/pictures reports/formats/pdf/pdf.h
+                          sim/zip)
 # The plain data of an incident on a real cluster.
 set(INCIDENT import/evidence.h import/incident.h import/durations.h import/course.h import/milestones.def)
 # What has reports: years, design reviews, test suites, weak points, test plans and incidents.
@@ -69,10 +72,11 @@ set(SEES_cli/mpi     sim/base)
 set(SEES_cli         sim/base vocabulary sim/trace sim/kernel models scenarios campaign oracle ${REPORTS}
                      outcome import study cli/mpi/module.h)
 # --- And which layer may use which package. -------------------------------------------------------
+set(USES_sim/zip     minizip)
 set(USES_scenarios   cjson uv)
 set(USES_import      cjson expat)
 set(USES_reports/formats/pdf cairo librsvg pango)
-set(USES_reports/formats expat minizip)
+set(USES_reports/formats expat)
 set(USES_cli/mpi     mpi uv)
 set(USES_cli         cjson uv)
 # Loaded when it is needed, so that no other command waits for its packages: others see its headers

@@ -87,6 +87,7 @@ static const struct cs_option options[] = {
      "repeated"},
     {"test-plan-for", "DESIGN",
      "present or recommended (default: recommended in the document, else present)"},
+    {"no-test-plan", NULL, "leave the test plan out of JSON, which saves time"},
     {"scenario", "FILE", "add a summary of this scenario; may be repeated"},
     CS_COVER_OPTIONS,
     CS_END,

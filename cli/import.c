@@ -5,6 +5,7 @@
 #include "cli/import/files.h"
 #include "cli/import/incident.h"
 #include "cli/import/replay.h"
+#include "cli/import/table.h"
 #include "cli/options.h"
 #include "cli/outputs.h"
 #include "cli/paths.h"
@@ -14,6 +15,7 @@
 #include "import/design/design.h"
 #include "import/incidents/incidents.h"
 #include "import/trace/trace.h"
+#include "scenarios/reader/file.h"
 
 /* What the command line asks for, and what was found. */
 struct order {
@@ -27,6 +29,7 @@ struct order {
     struct cs_import_report found;
     struct cs_incident_report chosen;
     const struct cs_trace *trace; /* of the chosen incident */
+    bool is_table;                /* of recording servers: table.h has done the rest */
 };
 
 static bool is_stdout(const char *path)
@@ -256,15 +259,21 @@ static int examine(struct order *order)
     struct cs_import *import = cs_import_new(arena, &order->reading);
     struct cs_import_report *found = &order->found;
     int status = CS_EXIT_HELD;
+    found->evidence = cs_import_operands(order->args, import, &status);
+    if (found->evidence == NULL) {
+        return status;
+    }
+    if (!cs_import_has_logs(found->evidence)) {
+        order->is_table = order->args->n_operands == 1 &&
+                          cs_file_is_regular(order->args->operands[0]) &&
+                          cs_import_table(order->args, &status);
+        return order->is_table ? status : cs_import_say_problems(found->evidence);
+    }
     if (cs_args_has(order->args, "design")) {
         order->source = cs_import_open_design(order->args, &status);
         if (order->source == NULL) {
             return status;
         }
-    }
-    found->evidence = cs_import_operands(order->args, import, &status);
-    if (found->evidence == NULL) {
-        return status;
     }
     found->command = command_of(order->args);
     found->durations = cs_durations_measure(arena, found->evidence);
@@ -332,6 +341,9 @@ static int command(const struct cs_args *args)
     struct cs_paper paper;
     int status = cs_paper_for(args, &out, &paper) ? read_options(&order) : CS_EXIT_USAGE;
     status = status == CS_EXIT_HELD ? examine(&order) : status;
+    if (order.is_table) {
+        return status;
+    }
     status = status == CS_EXIT_HELD ? write_files(&order) : status;
     if (status == CS_EXIT_HELD) {
         print(&order, &paper);
@@ -352,7 +364,8 @@ static const struct cs_option options[] = {
     {"event-zone", "OFFSET", "local zone of events that were saved as CSV or text"},
     CS_HEADING("Design"),
     {"out", cs_design_output, "write the design here (short: -o; default: the cluster's name)"},
-    {"design", "FILE", "copy this design with the measured durations, or replay on it"},
+    {"design", "FILE",
+     "copy this design with the measured durations or the table's servers, or replay on it"},
     {"force", NULL, "overwrite the file of -o or --save if it exists"},
     CS_HEADING("Incident"),
     {"incident", "N", "choose an incident of the list (default: the most severe)"},
@@ -385,6 +398,8 @@ static const char *const examples[] = {
     "Write the report of an incident, in local time",
     "clustersim import export --incident 3 --replay --save incident.json",
     "Would the simulator have predicted it? Keep it as a regression test",
+    "clustersim import recorders.csv --design plan.json -o new.json",
+    "Give a design the recording servers of a table",
     NULL,
 };
 
@@ -397,6 +412,8 @@ const struct cs_command cs_command_import = {
         "events alone. The "
         "configuration becomes a design, with the start and stop times that the logs show. "
         "Incidents are listed; each event of their reports has its file and line.\n"
+        "A table of recording servers (CSV, TSV or XLSX) replaces those of the design of --design. "
+        "Its columns are those of init --recorders.\n"
         "No design is overwritten without --force. With --incident, --replay, --report, --trace or "
         "--json, the design is only written if -o names it.\n"
         "The collector changes no setting and collects no secrets. It has been tested against "

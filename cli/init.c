@@ -7,6 +7,7 @@
 #include "cli/options.h"
 #include "cli/outputs.h"
 #include "cli/paths.h"
+#include "cli/recorders.h"
 #include "cli/system/os.h"
 #include "cli/warnings.h"
 #include "scenarios/reader/schema.h"
@@ -23,7 +24,8 @@ static const char *given_for(const struct cs_args *args, const char *option)
     for (size_t i = 1; i < count; i++) {
         given = cs_arena_printf(args->arena, "%s;%s", given, values[i]);
     }
-    return given;
+    const bool has_table = strcmp(option, "template") == 0 && cs_args_has(args, "recorders");
+    return given == NULL && has_table ? "xprotect" : given;
 }
 
 /* Whether the option describes a test, not the cluster. */
@@ -131,6 +133,51 @@ static bool read_options(const struct cs_args *args, struct cs_first *first)
     return wrong == NULL;
 }
 
+/* ---- A table of recording servers ---- */
+
+static int read_table(const struct cs_args *args, const struct cs_first *first,
+                      struct cs_recorders_job *table)
+{
+    static const char *const replaced[] = {"recording-servers", "failover-recording-servers",
+                                           "hot-standbys", "failover-groups", "cameras"};
+    *table = (struct cs_recorders_job){
+        .path = cs_args_value(args, "recorders"),
+        .order = {.has_samples = true, .local_cameras = cs_args_has(args, "local-cameras")}};
+    if (table->path == NULL) {
+        return CS_EXIT_HELD;
+    }
+    if (first->scenario) {
+        return cs_usage_error(args, "--recorders requires a design: use clustersim init design");
+    }
+    for (size_t i = 0; i < CS_LEN(replaced); i++) {
+        if (cs_args_has(args, replaced[i])) {
+            return cs_usage_error(args, "the table of --recorders replaces --%s: leave one out",
+                                  replaced[i]);
+        }
+    }
+    return cs_recorders_open(args->arena, table, NULL);
+}
+
+/* A real system's design names no product or edition that nobody gave. */
+static int apply_table(const struct cs_args *args, const struct cs_first *first,
+                       struct cs_recorders_job *table, struct cs_text *design)
+{
+    struct cs_change unknown[4] = {{"XProtect.Product", "null"}, {"XProtect.Version", "null"}};
+    size_t count = first->roles == CS_FIRST_XPROTECT ? 2 : 0;
+    if (count > 0 && first->database != CS_FIRST_REPLICATED) { /* a group depends on both */
+        unknown[count++] = (struct cs_change){"SqlServer.Edition", "null"};
+        unknown[count] = (struct cs_change){"SqlServer.Version", "null"};
+        count += first->sql_version == NULL;
+    }
+    const struct cs_source *source = cs_source_of_bytes(args->arena, "", CS_SOURCE_DESIGN,
+                                                        design->bytes, design->length, NULL);
+    const int status = cs_recorders_apply(args->arena, table, source,
+                                          (struct cs_changes){unknown, count});
+    design->length = 0;
+    cs_text_puts(design, status == CS_EXIT_HELD ? table->json : "");
+    return status;
+}
+
 /* ---- The file, and its schema beside it ---- */
 
 static int replace(const char *path, const struct cs_text *bytes)
@@ -188,6 +235,12 @@ static const char *obstacle(const struct cs_args *args, const struct cs_first *f
                                "%s is the design of --design: choose another name for the scenario",
                                path);
     }
+    const char *table = cs_args_value(args, "recorders");
+    if (table != NULL && cs_os_is_same(table, path)) {
+        return cs_arena_printf(args->arena,
+                               "%s is the table of --recorders: choose another name for the design",
+                               path);
+    }
     const char *evidence = cs_output_evidence(path);
     if (evidence != NULL) {
         return cs_arena_printf(args->arena, "%s is %s: choose another file name", path, evidence);
@@ -198,7 +251,8 @@ static const char *obstacle(const struct cs_args *args, const struct cs_first *f
     return NULL;
 }
 
-static int write_all(const struct cs_args *args, const struct cs_first *first, const char *path)
+static int write_all(const struct cs_args *args, const struct cs_first *first,
+                     struct cs_recorders_job *table, const char *path)
 {
     const char *schema = cs_args_value(args, "schema");
     bool to_file = strcmp(path, "-") != 0;
@@ -208,7 +262,10 @@ static int write_all(const struct cs_args *args, const struct cs_first *first, c
     }
     struct cs_text out = {0};
     cs_first_write(first, schema, &out);
-    int status = to_file ? replace(path, &out) : cs_put(&out, CS_EXIT_HELD);
+    int status = table->path == NULL ? CS_EXIT_HELD : apply_table(args, first, table, &out);
+    if (status == CS_EXIT_HELD) {
+        status = to_file ? replace(path, &out) : cs_put(&out, CS_EXIT_HELD);
+    }
     if (status == CS_EXIT_HELD && beside) {
         status = write_schema(first, schema_beside(args->arena, first, path));
     }
@@ -217,15 +274,20 @@ static int write_all(const struct cs_args *args, const struct cs_first *first, c
 }
 
 /* Writes the file, and tells a person what to do with it. */
-static int create(const struct cs_args *args, const struct cs_first *first, const char *path)
+static int create(const struct cs_args *args, const struct cs_first *first,
+                  struct cs_recorders_job *table, const char *path)
 {
-    int status = write_all(args, first, path);
-    if (status != CS_EXIT_HELD || strcmp(path, "-") == 0 || !cs_os_is_terminal(CS_OS_STDOUT)) {
-        return status;
-    }
+    int status = write_all(args, first, table, path);
+    const bool prints = strcmp(path, "-") == 0;
     struct cs_text next = {0};
     struct cs_paper paper;
-    if (cs_paper_for(args, &next, &paper)) {
+    if (status != CS_EXIT_HELD || !cs_paper_for(args, &next, &paper)) {
+        return status;
+    }
+    if (table->path != NULL) {
+        cs_recorders_tell(args->arena, table, prints ? NULL : &paper);
+    }
+    if (!prints && cs_os_is_terminal(CS_OS_STDOUT)) {
         const char *program = paper.program == NULL ? "clustersim" : paper.program;
         cs_text_printf(&next, "Created. Next: %s %s", program, first->scenario ? "run" : "check");
         cs_add_word(&next, path);
@@ -234,8 +296,8 @@ static int create(const struct cs_args *args, const struct cs_first *first, cons
             cs_add_word(&next, path);
         }
         cs_text_puts(&next, "\n");
-        status = cs_put(&next, status);
     }
+    status = next.length == 0 ? status : cs_put(&next, status);
     cs_text_free(&next);
     return status;
 }
@@ -329,7 +391,7 @@ static int converse(const struct cs_args *args, struct cs_first *first, bool kin
     if (path == NULL) {
         return CS_EXIT_USAGE;
     }
-    return create(args, first, path);
+    return create(args, first, &(struct cs_recorders_job){0}, path);
 }
 
 static int command(const struct cs_args *args)
@@ -349,7 +411,9 @@ static int command(const struct cs_args *args)
                               args->command->name, args->command->name, args->command->operands);
     }
     const char *path = args->n_operands > 1 ? args->operands[1] : "-";
-    int status = read_design(args, path, &first);
+    struct cs_recorders_job table;
+    int status = read_table(args, &first, &table);
+    status = status == CS_EXIT_HELD ? read_design(args, path, &first) : status;
     if (status != CS_EXIT_HELD) {
         return status;
     }
@@ -361,7 +425,13 @@ static int command(const struct cs_args *args)
         cs_say("%s", wrong);
         return CS_EXIT_USAGE;
     }
-    return create(args, &first, path);
+    if (table.path != NULL) {
+        struct cs_text options = {0};
+        cs_text_printf(&options, "%s --recorders", first.options);
+        cs_add_word(&options, cs_path_base(table.path));
+        first.options = cs_text_keep(args->arena, &options);
+    }
+    return create(args, &first, &table, path);
 }
 
 /* ---- The command line ---- */
@@ -415,6 +485,10 @@ static const struct cs_option options[] = {
      "SQL Server: cluster (shared disks), availability-group, outside or none (default: as the "
      "template)"},
     {"sql-version", "YEAR", "SQL Server 2012 to 2025 (default: one for the version of Windows)"},
+    {"recorders", "FILE",
+     "the recording servers, as a table (CSV, TSV or XLSX) with the column Recorder, and maybe "
+     "Room, Site, Cameras, Area, Role, Hot standby, Primary group and Secondary group; or the "
+     "camera report of MilestonePSTools"},
     {"recording-servers", "N", "0 to 250 recording servers (default: 1)"},
     {"failover-recording-servers", "N",
      "cold standbys, each for one recording server (default: 0)"},
@@ -456,6 +530,8 @@ static const char *const examples[] = {
     "Create a power-loss scenario with Milestone XProtect",
     "clustersim init design --template xprotect --recording-servers 8",
     "Print a design with eight recording servers",
+    "clustersim init design site.json --recorders recorders.csv",
+    "Create a design with the servers, rooms and cameras of a table",
     "clustersim init design --template xprotect --rooms 2 --switches 2",
     "Print a design in two rooms, with mirrored storage",
     "clustersim init design --nodes SERVER --hosts 2 --hypervisor-ha",

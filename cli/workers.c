@@ -104,6 +104,9 @@ bool cs_workers_were_interrupted(void)
 
 struct cs_workers cs_pool_workers(unsigned threads)
 {
-    return (struct cs_workers){
-        .threads = threads, .window = window, .run = run, .begin_stage = begin_stage};
+    return (struct cs_workers){.threads = threads,
+                               .window = window,
+                               .run = run,
+                               .begin_stage = begin_stage,
+                               .memo = cs_pool_memo()};
 }

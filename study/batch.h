@@ -5,7 +5,7 @@
 #define CS_STUDY_BATCH_H
 
 #include "sim/base/arena.h"
-#include "sim/base/text.h"
+#include "study/memo.h"
 
 /* Jobs 0 … count - 1, as threads get them. */
 struct cs_jobs {
@@ -28,6 +28,7 @@ struct cs_workers {
     bool (*run)(const struct cs_workers *workers, const struct cs_jobs *jobs);
     /* Tells which stage of a study of many batches begins, from 1. May be NULL. */
     void (*begin_stage)(unsigned stage, unsigned stages);
+    struct cs_memo memo;
 };
 
 /* One job after the other on the calling thread, without progress. A job may use it for a batch of

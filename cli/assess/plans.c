@@ -70,11 +70,13 @@ static const struct cs_acceptance_plan *plan_of(const struct cs_assess_order *or
 bool cs_assess_plans_make(struct cs_assess_plans *plans, const struct cs_assess_order *order,
                           const struct cs_assessment *assessment)
 {
-    bool needs_alone = order->test_plans.n_files > 0 || cs_args_has(order->args, "json");
+    const bool is_in_json = !cs_args_has(order->args, "no-test-plan");
+    bool needs_alone = order->test_plans.n_files > 0 ||
+                       (is_in_json && cs_args_has(order->args, "json"));
     bool has_document = false;
     for (size_t i = 0; i < order->reports.n_files; i++) {
         const bool is_json = cs_is_json_name(order->reports.files[i]);
-        needs_alone = needs_alone || is_json;
+        needs_alone = needs_alone || (is_in_json && is_json);
         has_document = has_document || !is_json;
     }
     const bool alone_has_changes = assessment->n_steps > 0 && order->plan_tests_changes;

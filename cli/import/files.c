@@ -173,21 +173,25 @@ static void say_problem(const struct cs_log_file *file)
     }
 }
 
-/* False after the reasons if no file could be used. */
-static bool has_used_file(const struct cs_log_evidence *evidence)
+bool cs_import_has_logs(const struct cs_log_evidence *evidence)
 {
     for (size_t i = 0; i < evidence->n_files; i++) {
         if (is_used(&evidence->files[i])) {
             return true;
         }
     }
+    return false;
+}
+
+int cs_import_say_problems(const struct cs_log_evidence *evidence)
+{
     for (size_t i = 0; i < evidence->n_files && i < MOST_PROBLEMS_SAID; i++) {
         say_problem(&evidence->files[i]);
     }
     if (evidence->n_files > MOST_PROBLEMS_SAID) {
         cs_say("none of the %zu files could be used", evidence->n_files);
     }
-    return false;
+    return CS_EXIT_USAGE;
 }
 
 /* A folder may hold the results of an earlier import, which can be replaced. */
@@ -222,8 +226,9 @@ const struct cs_log_evidence *cs_import_operands(const struct cs_args *args,
         cs_say("%s", why.bytes);
     }
     cs_text_free(&why);
-    if (evidence == NULL || !has_used_file(evidence) ||
-        !spare_used_files(&paths, evidence, cs_import_invalid_configuration(import))) {
+    if (evidence == NULL ||
+        (cs_import_has_logs(evidence) &&
+         !spare_used_files(&paths, evidence, cs_import_invalid_configuration(import)))) {
         *status = CS_EXIT_USAGE;
         return NULL;
     }

@@ -4,7 +4,7 @@
 #ifndef CS_POOL_H
 #define CS_POOL_H
 
-#include "sim/base/base.h"
+#include "study/memo.h"
 
 /* Does a job, on any thread and at the same time as others: it touches nothing that another job
  * touches. What it leaves for its `done` it keeps in the context, in a place of its own. */
@@ -53,5 +53,8 @@ enum cs_pool_end cs_pool_run(const struct cs_pool *pool, size_t jobs);
 
 /* Tells the page which stage of a long command begins. */
 void cs_pool_begin_stage(unsigned stage);
+
+/* That of the page; elsewhere it keeps nothing. */
+struct cs_memo cs_pool_memo(void);
 
 #endif

@@ -38,6 +38,27 @@ int cs_count_domains(const struct cs_design *design, enum cs_domain_type type)
     return count;
 }
 
+bool cs_is_in_branch(const struct cs_design *design, int domain)
+{
+    enum { FEW_SITES = 3 }; /* two with servers, and one for witnesses */
+    const int site = cs_domain_around(design, domain, CS_DOMAIN_SITE);
+    if (site == CS_NONE || cs_count_domains(design, CS_DOMAIN_SITE) <= FEW_SITES) {
+        return false;
+    }
+    int recorders = 0;
+    for (int i = 0; i < design->n_components; i++) {
+        recorders += design->components[i].recorder.camera_site - 1 == site;
+    }
+    bool has_node = false;
+    for (int node = 0; node < design->n_nodes; node++) {
+        has_node = has_node || cs_domain_within(design, cs_machine_domain(design, node), site);
+    }
+    const int manager = cs_management_computer(design);
+    return recorders == 1 && !has_node &&
+           (manager == CS_NONE ||
+            !cs_domain_within(design, cs_machine_domain(design, design->n_nodes + manager), site));
+}
+
 int cs_machine_domain(const struct cs_design *design, int machine)
 {
     const struct cs_infrastructure *all = &design->infrastructure;

@@ -97,6 +97,11 @@ const char *cs_hypervisor_name(enum cs_hypervisor_product product);
 /* How many fault domains have the type. */
 int cs_count_domains(const struct cs_design *design, enum cs_domain_type type);
 
+/* Whether the domain is, or is in, one of many small sites, such as the shops of a chain: the
+ * design has more than three, and this one has the cameras of one recording server and no node.
+ * Nobody would move a central server there. */
+bool cs_is_in_branch(const struct cs_design *design, int domain);
+
 /* The innermost fault domain of something, as designed; CS_NONE if it is in none. */
 int cs_machine_domain(const struct cs_design *design, int machine);
 int cs_storage_domain(const struct cs_design *design); /* CS_NONE, too, if it is mirrored */

@@ -84,8 +84,9 @@ static bool runs(const struct cs_design *design, int machine, enum cs_component_
 
 static bool is_recorder(const struct cs_design *design, int machine)
 {
-    return runs(design, machine, CS_C_RECORDING_SERVER) ||
-           runs(design, machine, CS_C_FAILOVER_RECORDING_SERVER);
+    return (runs(design, machine, CS_C_RECORDING_SERVER) ||
+            runs(design, machine, CS_C_FAILOVER_RECORDING_SERVER)) &&
+           !cs_is_in_branch(design, cs_machine_domain(design, machine));
 }
 
 bool cs_has_backups(const struct cs_design *design, int machine)
@@ -214,7 +215,7 @@ const char *cs_edit_third_place(struct cs_edit *edit)
     const int apart = distance(design, first, second);
     for (int i = 0; apart > 0 && i < design->infrastructure.n_domains; i++) {
         if (all[i].type != CS_DOMAIN_HOST && distance(design, i, first) >= apart &&
-            distance(design, i, second) >= apart) {
+            distance(design, i, second) >= apart && !cs_is_in_branch(design, i)) {
             return all[i].name;
         }
     }

@@ -179,13 +179,13 @@ void cs_edit_remove_named(cJSON *object, const char *key, const char *name)
     }
 }
 
-bool cs_edit_mentions(const cJSON *value, const char *name)
+size_t cs_edit_uses(const cJSON *value, const char *name)
 {
-    bool does = cJSON_IsString(value) && cs_same_name(cs_text_at(value), name);
+    size_t count = cJSON_IsString(value) && cs_same_name(cs_text_at(value), name);
     for (const cJSON *it = value == NULL ? NULL : value->child; it != NULL; it = it->next) {
-        does = does || cs_edit_mentions(it, name);
+        count += cs_edit_uses(it, name);
     }
-    return does;
+    return count;
 }
 
 /* ---- Names and addresses ---- */

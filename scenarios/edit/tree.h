@@ -67,8 +67,13 @@ cJSON *cs_edit_first(const cJSON *object, const char *key);
 cJSON *cs_edit_named(const cJSON *object, const char *key, const char *name);
 void cs_edit_remove_named(cJSON *object, const char *key, const char *name);
 
-/* Whether any text in the value, which may be NULL, is this name. */
-bool cs_edit_mentions(const cJSON *value, const char *name);
+/* How many texts in the value, which may be NULL, are this name. */
+size_t cs_edit_uses(const cJSON *value, const char *name);
+
+static inline bool cs_edit_mentions(const cJSON *value, const char *name)
+{
+    return cs_edit_uses(value, name) > 0;
+}
 
 /* ---- Names and addresses ----
  * Whoever makes a new design avoids clashes with the usual ones. */

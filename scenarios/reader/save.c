@@ -95,10 +95,10 @@ void cs_design_save(const struct cs_source *source, struct cs_changes changes, c
     cs_arena_free(arena);
 }
 
-void cs_tree_save(const cJSON *design, struct cs_text *out)
+void cs_tree_save(const cJSON *design, const char *schema, struct cs_text *out)
 {
     struct cs_text compact = {0};
-    put_design(&compact, NULL, design, NULL);
+    put_design(&compact, NULL, design, schema);
     lay_out(out, &compact);
 }
 

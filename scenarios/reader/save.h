@@ -17,8 +17,8 @@ void cs_design_save(const struct cs_source *source, struct cs_changes changes, c
 /* Adds any value on one line, as cs_json_begin does: with its name, unless that is NULL. */
 void cs_value_save(const cJSON *value, const char *name, struct cs_text *out);
 
-/* Adds the tree of a design, which need not load, without its "$schema". */
-void cs_tree_save(const cJSON *design, struct cs_text *out);
+/* Adds the tree of a design, which need not load. `schema` is as above. */
+void cs_tree_save(const cJSON *design, const char *schema, struct cs_text *out);
 
 /* Adds a scenario that contains the source's design. `members` is a JSON object with its other
  * members. */

@@ -86,7 +86,8 @@ static const char *third_place(const struct cs_evidence *e, int now, struct cs_c
                                                                                   : CS_DOMAIN_ROOM;
     c->words.name = all[now].name;
     for (int i = 0; i < design->infrastructure.n_domains; i++) {
-        if (all[i].type == type && all[i].parent == CS_NONE && !has_node_or_array(design, i)) {
+        if (all[i].type == type && all[i].parent == CS_NONE && !has_node_or_array(design, i) &&
+            !cs_is_in_branch(design, i)) {
             return all[i].name;
         }
     }
@@ -445,7 +446,7 @@ const char *cs_domain_beside(const struct cs_evidence *e, int domain, int *exist
     const struct cs_design *design = e->scenario->design;
     const struct cs_domain *all = design->infrastructure.domains;
     for (int i = 0; i < design->infrastructure.n_domains; i++) {
-        if (i != domain && all[i].type == all[domain].type &&
+        if (i != domain && all[i].type == all[domain].type && !cs_is_in_branch(design, i) &&
             !cs_domain_within(design, cs_witness_domain(design), i)) {
             *existing = i;
             c->words.where = cs_advice_text(e->arena, CS_T_ADVICE_TO,

@@ -83,7 +83,7 @@ static void list_places(struct siting *s)
             is_place[d] = is_place[d] || all->domains[d].type == CS_DOMAIN_HOST ||
                           cs_domain_within(s->design, cs_machine_domain(s->design, node), d);
         }
-        if (is_place[d]) {
+        if (is_place[d] && !cs_is_in_branch(s->design, d)) {
             s->places[s->n_places++] = d;
         }
     }

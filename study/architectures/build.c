@@ -66,7 +66,7 @@ struct cs_built_way cs_sketch_load(const struct cs_sketch *sketch)
 {
     struct cs_built_way built = {.way.type = &cs_way_types[sketch->way]};
     struct cs_text text = {0};
-    cs_tree_save(sketch->edit->root, &text);
+    cs_tree_save(sketch->edit->root, NULL, &text);
     load(sketch->edit->arena, &built, &text);
     return built;
 }

@@ -6,6 +6,7 @@
 #include "study/advice/finders.h"
 #include "study/advice/trials.h"
 #include "study/assess/search.h"
+#include "study/evaluation/remembered.h"
 
 struct cs_changes cs_changes_of_set(const struct cs_search *search, cs_upgrade_set set)
 {
@@ -51,26 +52,43 @@ static bool has_services(struct cs_arena *arena, const struct cs_search *search,
 }
 
 /* Only a change of the user's own can remove a service. */
-static bool allows(void *context, cs_upgrade_set set)
+static bool is_eligible(const struct cs_search *search, struct cs_changes changes, bool has_users)
 {
-    const struct cs_search *search = context;
     const struct cs_source *source = search->upgrades->source;
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
-    struct cs_changes changes = CS_NO_CHANGES;
-    bool has_users = false;
-    for (size_t i = 0; i < search->upgrades->count; i++) {
-        has_users = has_users || (cs_has_upgrade(set, i) && search->upgrades->list[i].is_users);
-    }
-    const struct cs_design *design = cs_upgrades_changes(search->upgrades, set, &changes)
-                                         ? cs_source_design(arena, source, changes, NULL)
-                                         : NULL;
+    const struct cs_design *design = cs_source_design(arena, source, changes, NULL);
     const struct cs_review *review = design == NULL || cs_spares_witness(search->design, design)
                                          ? NULL
                                          : cs_source_review(arena, source, changes, NULL);
-    bool is_eligible = review != NULL && cs_new_error(search->review, review) == NULL &&
-                       (!has_users || has_services(arena, search, changes));
+    const bool is = review != NULL && cs_new_error(search->review, review) == NULL &&
+                    (!has_users || has_services(arena, search, changes));
     cs_arena_free(arena);
-    return is_eligible;
+    return is;
+}
+
+static void walk_flag(struct cs_memo_walk *walk, void *flag)
+{
+    cs_memo_bytes(walk, flag, sizeof(bool));
+}
+
+static bool allows(void *context, cs_upgrade_set set)
+{
+    const struct cs_search *search = context;
+    struct cs_changes changes = CS_NO_CHANGES;
+    bool has_users = false, is_allowed = false;
+    for (size_t i = 0; i < search->upgrades->count; i++) {
+        has_users = has_users || (cs_has_upgrade(set, i) && search->upgrades->list[i].is_users);
+    }
+    if (!cs_upgrades_changes(search->upgrades, set, &changes)) {
+        return false;
+    }
+    const struct cs_memo memo = cs_memo_for(cs_memo_with_changes(search->workers.memo, changes),
+                                            "eligible %d", has_users);
+    if (!cs_memo_recall(memo, search->arena, walk_flag, &is_allowed)) {
+        is_allowed = is_eligible(search, changes, has_users);
+        cs_memo_keep(memo, walk_flag, &is_allowed);
+    }
+    return is_allowed;
 }
 
 /* ---- Values ---- */
@@ -122,7 +140,7 @@ const struct cs_screened *cs_search_try(const struct cs_search *search, cs_upgra
                                              : keep(search, set,
                                                     cs_evaluate(arena, search->evaluator, source,
                                                                 changes, search->effort,
-                                                                &cs_serial_workers));
+                                                                &search->serial));
     cs_arena_free(arena);
     return screened;
 }
@@ -139,7 +157,7 @@ static const void *run_job(void *context, size_t job, struct cs_arena *arena)
     const struct round *round = context;
     const struct cs_search *search = round->search;
     return cs_evaluate(arena, search->evaluator, search->upgrades->source, round->changes[job],
-                       search->effort, &cs_serial_workers);
+                       search->effort, &search->serial);
 }
 
 static bool take_job(void *context, size_t job, const void *result)

@@ -5,6 +5,7 @@
 
 #include "study/assess/choice.h"
 #include "study/assess/progress.h"
+#include "study/evaluation/remembered.h"
 
 enum {
     EVALUATIONS = 60,  /* of one choice, after each upgrade was tried */
@@ -47,6 +48,10 @@ struct cs_search *cs_search_new(struct cs_arena *arena, const struct cs_evaluato
         .review = cs_source_review(arena, upgrades->source, CS_NO_CHANGES, NULL),
         .factors = CS_NEW_ARRAY(arena, double, evaluator->goals.n_subjects + 1)};
     CS_ASSERT(search->design != NULL && search->review != NULL);
+    search->workers = evaluator->plan.workers;
+    search->serial = cs_serial_workers;
+    search->serial.memo = search->workers.memo = cs_memo_of_design(evaluator->plan.workers.memo,
+                                                                   upgrades->source, evaluator);
     cs_screening_begin(search, left_out);
     restart(search);
     return search;
@@ -72,7 +77,7 @@ const struct cs_confirmed *cs_search_confirm(struct cs_search *search, cs_upgrad
     const struct cs_changes changes = cs_changes_of_set(search, set);
     const struct cs_evaluation *it = cs_evaluate(search->arena, search->evaluator,
                                                  search->upgrades->source, changes, effort,
-                                                 &search->evaluator->plan.workers);
+                                                 &search->workers);
     if (it == NULL) {
         return NULL;
     }

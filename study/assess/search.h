@@ -37,6 +37,7 @@ struct cs_search {
     const struct cs_upgrades *upgrades; /* with the source */
     const struct cs_design *design;     /* without any of them */
     const struct cs_review *review;     /* of that */
+    struct cs_workers workers, serial;  /* with the memo of that design */
     bool is_users;                      /* it is the user's file, unchanged */
     struct cs_effort effort;            /* of the screening */
     const struct cs_criterion *criteria;

@@ -153,7 +153,7 @@ static const struct cs_combination *combination_of(const struct cs_ends *ends, s
         const struct cs_evaluation *exact = cs_evaluate(
             scratch, search->evaluator, search->upgrades->source,
             cs_changes_of_set(search, stage.screened->set),
-            (struct cs_effort){.has_all_runs = true}, &search->evaluator->plan.workers);
+            (struct cs_effort){.has_all_runs = true}, &search->workers);
         standings = exact == NULL
                         ? NULL
                         : cs_standings_copy(search->arena, exact->judged.standings, goals->count);

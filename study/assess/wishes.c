@@ -187,10 +187,17 @@ static bool check_id(const struct cs_upgrade_recipes *recipes, const char *optio
 
 /* ---- Prices ---- */
 
+/* A symbol stands for its usual code. */
 static const char *currency_of(struct cs_arena *arena, const struct cs_change_cost *cost)
 {
+    static const char *const codes[][2] = {
+        {"€", "EUR"}, {"Euro", "EUR"}, {"£", "GBP"}, {"$", "USD"}};
     const char *both = cs_arena_printf(arena, "%s%s", cost->before, cost->after);
-    return trimmed(arena, both, strlen(both));
+    const char *currency = trimmed(arena, both, strlen(both));
+    for (size_t i = 0; i < CS_LEN(codes); i++) {
+        currency = cs_same_name(currency, codes[i][0]) ? codes[i][1] : currency;
+    }
+    return currency;
 }
 
 /* "6.5k", "2 M EUR" */

@@ -2,6 +2,7 @@
 #include "study/evaluation/evaluation.h"
 
 #include "study/evaluation/failures/screen.h"
+#include "study/evaluation/remembered.h"
 
 enum {
     LONG_YEARS = 10, /* of a replication, if there are enough for LEAST_REPLICATIONS */
@@ -37,12 +38,17 @@ static const struct cs_sizing *run_years(struct cs_arena *arena, const struct cs
     const struct cs_years shorter = *years;
     cs_plan_of_years_fit(&plan, scenario);
     cs_years_begin(years, arena, scenario, CS_COPY_ARRAY(arena, &plan, 1));
-    if (shorter.tally != NULL) {
-        cs_years_extend(years, &shorter);
+    if (!cs_years_recall(plan.workers.memo, years)) {
+        if (shorter.tally != NULL) {
+            cs_years_extend(years, &shorter);
+        }
+        cs_years_run(years);
+        if (years->interrupted) {
+            return NULL;
+        }
+        cs_years_keep(plan.workers.memo, years);
     }
-    cs_years_run(years);
-    return years->interrupted ? NULL
-                              : cs_campaign_size(arena, years->campaign, years->tally, false);
+    return cs_campaign_size(arena, years->campaign, years->tally, false);
 }
 
 /* With CS_FEW_YEARS it has other random numbers than the user's. NULL: it was interrupted. */
@@ -53,6 +59,7 @@ static const struct cs_sizing *few_years(struct cs_arena *arena,
 {
     struct cs_plan_of_years plan = cs_plan_for_years(
         years, evaluator->plan.options.seed + (years == CS_FEW_YEARS ? SEARCH_SEED : 0), *workers);
+    plan.workers.memo.key = 0; /* only its causes are worth keeping */
     plan.options.method = CS_METHOD_CONTROLLED;
     plan.is_method_given = true;
     return run_years(arena, scenario, plan, &(struct cs_years){0});
@@ -100,10 +107,11 @@ static void set_downtime(struct cs_arena *arena, const struct cs_goals *goals,
 /* Splitting makes the figures of all but one subject much less exact, and gives each design other
  * failures. False when the user interrupted it. */
 static bool confirm_years(struct cs_arena *arena, const struct cs_evaluator *evaluator,
-                          const struct cs_scenario *scenario, bool may_split,
+                          const struct cs_scenario *scenario, bool may_split, struct cs_memo memo,
                           struct cs_evaluation *it)
 {
     struct cs_plan_of_years plan = evaluator->plan;
+    plan.workers.memo = memo;
     if (!may_split) {
         plan.options.method = cs_first_method(&plan);
         plan.is_method_given = true;
@@ -137,26 +145,60 @@ const char *cs_method_option(const struct cs_evaluation *evaluation)
 
 /* ---- The evaluation ---- */
 
-/* False when the user interrupted it. */
-static bool judge_failures(struct cs_arena *arena, const struct cs_goals *goals,
-                           struct cs_effort effort, const struct cs_workers *workers,
-                           struct cs_evaluation *it)
+struct order {
+    struct cs_arena *arena;
+    const struct cs_evaluator *evaluator;
+    const struct cs_source *source;
+    struct cs_changes changes;
+    struct cs_effort effort;
+    struct cs_workers workers; /* their memo is for the changed design with its limits */
+    bool is_judged;            /* already, as to single failures */
+};
+
+/* Finds what `it` still lacks. False when the user interrupted it. */
+static bool simulate(const struct order *order, struct cs_evaluation *it)
 {
-    const unsigned types = cs_types_with_limits(goals);
-    if (effort.downtime == CS_BY_TABLE || (types != 0 && !effort.has_all_runs)) {
-        it->table = cs_table_screen(
-            arena, it->scenario,
-            (struct cs_screening){effort.downtime == CS_BY_TABLE, effort.has_all_runs ? 0 : types});
+    struct cs_arena *arena = order->arena;
+    const struct cs_goals *goals = &order->evaluator->goals;
+    const struct cs_effort effort = order->effort;
+    const struct cs_scenario *loaded = cs_source_scenario(arena, order->source, order->changes,
+                                                          NULL);
+    CS_ASSERT(loaded != NULL);
+    struct cs_scenario *scenario = CS_COPY_ARRAY(arena, loaded, 1);
+    scenario->seed = order->evaluator->plan.options.seed;
+    it->scenario = scenario;
+    const unsigned types = order->is_judged ? 0 : cs_types_with_limits(goals);
+    const struct cs_screening wanted = {effort.downtime == CS_BY_TABLE && it->causes == NULL,
+                                        effort.has_all_runs ? 0 : types};
+    if (wanted.has_downtime || wanted.types != 0) {
+        it->table = cs_table_screen(arena, scenario, wanted);
     }
-    if (effort.downtime == CS_BY_TABLE) {
-        set_downtime(arena, goals, cs_causes_in_table(arena, goals, it->table), it);
+    if (wanted.has_downtime) {
+        it->causes = cs_causes_in_table(arena, goals, it->table);
     }
     if (effort.has_all_runs) {
-        it->table = types == 0 ? NULL : cs_weak_search_some(arena, it->scenario, workers, types);
+        it->table = types == 0 ? NULL
+                               : cs_weak_search_some(arena, scenario, &order->workers, types);
     }
-    const struct cs_single_trial trial = {it->scenario, it->table, !effort.has_all_runs, workers};
-    return (types == 0 || it->table != NULL) &&
-           cs_stand_in_failures(arena, goals, trial, it->judged);
+    const struct cs_single_trial trial = {scenario, it->table, !effort.has_all_runs,
+                                          &order->workers};
+    if (!order->is_judged && ((types != 0 && it->table == NULL) ||
+                              !cs_stand_in_failures(arena, goals, trial, it->judged))) {
+        return false;
+    }
+    if (it->causes != NULL) {
+        return true;
+    }
+    const struct cs_scenario *campaign = cs_source_campaign(arena, order->source, order->changes,
+                                                            NULL);
+    if (effort.downtime == CS_BY_YEARS) {
+        return confirm_years(arena, order->evaluator, campaign, effort.may_split,
+                             order->workers.memo, it);
+    }
+    const struct cs_sizing *sizing = few_years(arena, order->evaluator, campaign, effort.years,
+                                               &order->workers);
+    it->causes = sizing == NULL ? NULL : cs_causes_of(arena, goals, scenario->design, sizing);
+    return sizing != NULL;
 }
 
 const struct cs_evaluation *cs_evaluate(struct cs_arena *arena,
@@ -165,30 +207,29 @@ const struct cs_evaluation *cs_evaluate(struct cs_arena *arena,
                                         struct cs_effort effort, const struct cs_workers *workers)
 {
     const struct cs_goals *goals = &evaluator->goals;
-    const struct cs_scenario *loaded = cs_source_scenario(arena, source, changes, NULL);
-    CS_ASSERT(loaded != NULL);
-    struct cs_scenario *scenario = CS_COPY_ARRAY(arena, loaded, 1);
-    scenario->seed = evaluator->plan.options.seed;
+    struct order order = {arena, evaluator, source, changes, effort, *workers, false};
     struct cs_evaluation *it = CS_NEW(arena, struct cs_evaluation);
-    it->scenario = scenario;
     it->full = CS_NEW(arena, struct cs_sizing *);
     it->judged = cs_judged_new(arena, goals);
-    if (!judge_failures(arena, goals, effort, workers, it)) {
-        return NULL;
-    }
-    if (effort.downtime == CS_BY_FEW_YEARS) {
-        const struct cs_sizing *sizing = few_years(arena, evaluator,
-                                                   cs_source_campaign(arena, source, changes, NULL),
-                                                   effort.years, workers);
-        if (sizing == NULL) {
+    const struct cs_memo memo = cs_memo_with_changes(workers->memo, changes);
+    order.workers.memo = cs_memo_with_limits(memo, goals);
+    /* A confirmation needs its table and its years, which are kept where they are made. */
+    const bool is_screening = effort.downtime != CS_BY_YEARS;
+    const struct cs_memo none = {0};
+    const struct cs_memo of_causes = cs_memo_for(is_screening ? memo : none, "causes %d %u",
+                                                 (int)effort.downtime, (unsigned)effort.years);
+    const struct cs_memo of_judged = cs_memo_for(is_screening ? order.workers.memo : none,
+                                                 "judged %d", effort.has_all_runs);
+    it->causes = cs_causes_recall(of_causes, arena, goals);
+    order.is_judged = cs_judged_recall(of_judged, arena, goals, it->judged);
+    if (it->causes == NULL || !order.is_judged) {
+        if (!simulate(&order, it)) {
             return NULL;
         }
-        set_downtime(arena, goals, cs_causes_of(arena, goals, scenario->design, sizing), it);
-    } else if (effort.downtime == CS_BY_YEARS &&
-               !confirm_years(arena, evaluator, cs_source_campaign(arena, source, changes, NULL),
-                              effort.may_split, it)) {
-        return NULL;
+        cs_causes_keep(of_causes, goals, it->causes);
+        cs_judged_keep(of_judged, goals, it->judged);
     }
+    set_downtime(arena, goals, it->causes, it);
     it->result = cs_worst_result(it->judged.standings, goals->count);
     return it;
 }

@@ -37,11 +37,12 @@ struct cs_effort {
 };
 
 struct cs_evaluation {
-    const struct cs_scenario *scenario; /* for single failures, with the seed */
-    const struct cs_causes *causes;     /* by subject */
+    const struct cs_causes *causes; /* by subject */
     const struct cs_estimate *downtimes;
     struct cs_judged judged;
-    enum cs_target_result result;       /* the worst of all goals */
+    enum cs_target_result result; /* the worst of all goals */
+    /* Only after CS_BY_YEARS, or without a memo. */
+    const struct cs_scenario *scenario; /* for single failures, with the seed */
     const struct cs_weak_search *table; /* of the failures that have a limit; NULL: none has */
     /* Only after CS_BY_YEARS. */
     struct cs_years years;
@@ -50,7 +51,8 @@ struct cs_evaluation {
 };
 
 /* The source's design with the changes, which must load. The result is the arena's; NULL when the
- * user interrupted it. With cs_serial_workers, any thread may call it. */
+ * user interrupted it. With cs_serial_workers, any thread may call it. A key in the memo of
+ * the workers is that of cs_memo_of_design. */
 const struct cs_evaluation *cs_evaluate(struct cs_arena *arena,
                                         const struct cs_evaluator *evaluator,
                                         const struct cs_source *source, struct cs_changes changes,

@@ -407,10 +407,12 @@ bool cs_stand_in_failures(struct cs_arena *arena, const struct cs_goals *goals,
     const unsigned types = types_of(goals, CS_TEST_UNSTORED);
     if (types != 0) {
         const struct cs_scenario *scenario = cs_with_loss_as_outage(arena, trial.scenario);
+        struct cs_workers workers = *trial.workers;
+        workers.memo = cs_memo_for(workers.memo, "unstored");
         const struct cs_weak_search *search =
             trial.is_screened
                 ? cs_table_screen(arena, scenario, (struct cs_screening){false, types})
-                : cs_weak_search_some(arena, scenario, trial.workers, types);
+                : cs_weak_search_some(arena, scenario, &workers, types);
         if (search == NULL) {
             return false;
         }

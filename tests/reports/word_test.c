@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "reports/formats/word/xml.h"
-#include "reports/formats/word/zip.h"
+#include "sim/zip/zip.h"
 
 static struct cs_arena *arena;
 static struct cs_cover cover;

@@ -246,3 +246,8 @@ void cs_pool_begin_stage(unsigned stage)
 {
     (void)stage;
 }
+
+struct cs_memo cs_pool_memo(void)
+{
+    return (struct cs_memo){0};
+}

@@ -20,7 +20,46 @@ EM_JS(void, report_stage, (unsigned stage), {
         Module.onStage(stage);
     }
 })
+
+/* The page has the memo: a Map from keys to bytes. */
+EM_JS(int, memo_size, (uint32_t high, uint32_t low), {
+    const bytes = Module.memo && Module.memo.get(high + " " + low);
+    return bytes ? bytes.length : -1;
+})
+
+EM_JS(void, memo_get, (uint32_t high, uint32_t low, char *to), {
+    HEAPU8.set(Module.memo.get(high + " " + low), to >>> 0);
+})
+
+EM_JS(void, memo_put, (uint32_t high, uint32_t low, const char *from, size_t length), {
+    if (Module.memo) {
+        Module.memo.set(high + " " + low, HEAPU8.slice(from >>> 0, (from >>> 0) + length));
+    }
+})
 // clang-format on
+
+static bool recall(uint64_t key, struct cs_text *bytes)
+{
+    const int size = memo_size((uint32_t)(key >> 32), (uint32_t)key);
+    if (size > 0) {
+        struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+        char *copy = cs_arena_take(arena, (size_t)size);
+        memo_get((uint32_t)(key >> 32), (uint32_t)key, copy);
+        cs_text_add(bytes, copy, (size_t)size);
+        cs_arena_free(arena);
+    }
+    return size >= 0;
+}
+
+static void keep(uint64_t key, const char *bytes, size_t length)
+{
+    memo_put((uint32_t)(key >> 32), (uint32_t)key, bytes, length);
+}
+
+struct cs_memo cs_pool_memo(void)
+{
+    return (struct cs_memo){.recall = recall, .keep = keep};
+}
 
 void cs_pool_begin_stage(unsigned stage)
 {

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "reports/formats/word/zip.h"
+#include "sim/zip/zip.h"
 
 #define PACKAGE "http://schemas.openxmlformats.org/package/2006/"
 

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "reports/formats/word/word.h"
-#include "reports/formats/word/zip.h"
 #include "sim/base/caseless.h"
+#include "sim/zip/zip.h"
 
 /* Assumed. A document with all of Word's styles has about 25,000 nodes and attributes in them. */
 enum { MOST_NODES = 500000, MOST_COPIES = 200, LONGEST_NAME = 255 };

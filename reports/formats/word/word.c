@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "reports/formats/word/writer.h"
-#include "reports/formats/word/zip.h"
 #include "reports/language/markup.h"
+#include "sim/zip/zip.h"
 
 #define SCHEMAS "http://schemas.openxmlformats.org/"
 

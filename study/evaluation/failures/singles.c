@@ -130,26 +130,80 @@ static cs_time watch(const struct alone *alone)
     return until;
 }
 
+/* ---- What a memo keeps ---- */
+
+static void walk_outage(struct cs_memo_walk *walk, const struct alone *alone,
+                        struct cs_weak_outage *it)
+{
+    const struct cs_placement_choice *choice = alone->single->placements;
+    size_t service = 0, placement = 0;
+    if (!cs_memo_is_read(walk)) {
+        service = (size_t)(it->service - alone->search->services);
+        while (placement < choice->count && choice->list[placement].placement != it->placement) {
+            placement++;
+        }
+        CS_ASSERT(placement < choice->count || it->placement == NULL);
+    }
+    CS_MEMO_VALUE(walk, service);
+    CS_MEMO_VALUE(walk, placement);
+    it->service = &alone->search->services[service];
+    it->placement = placement < choice->count ? choice->list[placement].placement : NULL;
+}
+
+static void walk_alone(struct cs_memo_walk *walk, void *result)
+{
+    struct alone *alone = result;
+    struct cs_single *single = alone->single;
+    struct cs_weak_failure *failure = &alone->failure;
+    CS_MEMO_VALUE(walk, single->phases);
+    CS_MEMO_VALUE(walk, single->moves_roles);
+    CS_MEMO_VALUE(walk, single->owners);
+    CS_MEMO_VALUE(walk, single->defeats_domains);
+    CS_MEMO_VALUE(walk, failure->missed);
+    CS_MEMO_VALUE(walk, failure->recovery);
+    CS_MEMO_VALUE(walk, failure->downtime_per_year);
+    CS_MEMO_VALUE(walk, failure->n_outages);
+    single->watched = cs_memo_list(walk, single->watched,
+                                   alone->search->n_services * sizeof *single->watched);
+    alone->outages = cs_memo_list(walk, alone->outages,
+                                  failure->n_outages * sizeof *alone->outages);
+    for (size_t i = 0; i < failure->n_outages; i++) {
+        walk_outage(walk, alone, &alone->outages[i]);
+    }
+}
+
+/* ---- All failures ---- */
+
+struct jobs {
+    struct cs_weak_search *search;
+    struct cs_memo memo;
+};
+
 static const void *simulate(void *context, size_t job, struct cs_arena *arena)
 {
-    const struct cs_weak_search *search = context;
+    const struct jobs *jobs = context;
+    const struct cs_weak_search *search = jobs->search;
     if (search->failures[job].stands_for == 0) {
         return NULL;
     }
     struct alone *alone = CS_NEW(arena, struct alone);
     *alone = (struct alone){.arena = arena,
                             .search = search,
-                            .simulator = cs_weak_simulator(arena, search),
                             .single = CS_COPY_ARRAY(arena, &search->singles[job], 1),
                             .failure = search->failures[job]};
-    find_outages(alone, watch(alone));
-    cs_simulator_free(alone->simulator);
+    const struct cs_memo memo = cs_memo_for(jobs->memo, "failure %zu", job);
+    if (!cs_memo_recall(memo, arena, walk_alone, alone)) {
+        alone->simulator = cs_weak_simulator(arena, search);
+        find_outages(alone, watch(alone));
+        cs_simulator_free(alone->simulator);
+        cs_memo_keep(memo, walk_alone, alone);
+    }
     return alone;
 }
 
 static bool take(void *context, size_t job, const void *result)
 {
-    struct cs_weak_search *search = context;
+    struct cs_weak_search *search = ((const struct jobs *)context)->search;
     const struct alone *alone = result;
     if (alone != NULL) {
         search->singles[job] = *alone->single;
@@ -164,6 +218,7 @@ static bool take(void *context, size_t job, const void *result)
 
 bool cs_singles_simulate(struct cs_weak_search *search, const struct cs_workers *workers)
 {
-    const struct cs_batch batch = {search->count, "single failures", simulate, take, search};
+    struct jobs jobs = {search, workers->memo};
+    const struct cs_batch batch = {search->count, "single failures", simulate, take, &jobs};
     return !cs_batch_run(workers, &batch).interrupted;
 }

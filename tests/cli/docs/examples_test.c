@@ -27,7 +27,7 @@ static const char fixtures[] =
     "@ init design plan.json --nodes Cluster1,Node1 --template xprotect && "
     "@ init design small.json --witness file-share && "
     "mkdir docs && cp -R " CS_SOURCE_DIR "/docs/example-export docs && "
-    "ln -s docs/example-export export && "
+    "ln -s docs/example-export export && cp " CS_SOURCE_DIR "/docs/recorders.csv . && "
     "cp plan.json design.json && cp plan.json cluster.json && "
     "cp scenarios/designs/xprotect-standalone.json standalone.json && "
     "@ init scenario loss.json && cp loss.json a.json && @ run a.json --runs 1 --trace a.jsonl && "

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "reports/formats/word/word.h"
-#include "reports/formats/word/zip.h"
+#include "sim/zip/zip.h"
 #include "tests/fuzz/fuzz.h"
 
 static void pack(struct cs_arena *arena, const char *text, struct cs_text *out)

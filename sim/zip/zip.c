@@ -1,5 +1,5 @@
 /* Lets minizip read and write memory in place of files. */
-#include "reports/formats/word/zip.h"
+#include "sim/zip/zip.h"
 
 #include <minizip/unzip.h>
 #include <minizip/zip.h>
@@ -179,17 +179,25 @@ struct cs_zip *cs_zip_open(struct cs_arena *arena, const char *bytes, size_t len
     return zip->file == NULL ? NULL : zip;
 }
 
-enum cs_zip_status cs_zip_read(struct cs_zip *zip, struct cs_zip_entry *entry)
+static enum cs_zip_status find(struct cs_zip *zip, const char *name, unz_file_info64 *facts)
 {
-    const char *key = key_of(zip->arena, entry->name);
+    const char *key = key_of(zip->arena, name);
     int64_t offset = cs_map_get(zip->offsets, key, strlen(key), -1);
-    unz_file_info64 facts;
     if (offset < 0) {
         return CS_ZIP_MISSING;
     }
-    if (unzSetOffset64(zip->file, (ZPOS64_T)offset) != UNZ_OK ||
-        unzGetCurrentFileInfo64(zip->file, &facts, NULL, 0, NULL, 0, NULL, 0) != UNZ_OK) {
-        return CS_ZIP_DAMAGED;
+    return unzSetOffset64(zip->file, (ZPOS64_T)offset) == UNZ_OK &&
+                   unzGetCurrentFileInfo64(zip->file, facts, NULL, 0, NULL, 0, NULL, 0) == UNZ_OK
+               ? CS_ZIP_READ
+               : CS_ZIP_DAMAGED;
+}
+
+static enum cs_zip_status open_entry(struct cs_zip *zip, const char *name, size_t *length)
+{
+    unz_file_info64 facts;
+    const enum cs_zip_status status = find(zip, name, &facts);
+    if (status != CS_ZIP_READ) {
+        return status;
     }
     if ((facts.flag & 1) != 0) {
         return CS_ZIP_ENCRYPTED;
@@ -201,13 +209,48 @@ enum cs_zip_status cs_zip_read(struct cs_zip *zip, struct cs_zip_entry *entry)
         unzOpenCurrentFile(zip->file) != UNZ_OK) {
         return CS_ZIP_DAMAGED;
     }
-    entry->length = (size_t)facts.uncompressed_size;
+    *length = (size_t)facts.uncompressed_size;
+    return CS_ZIP_READ;
+}
+
+enum cs_zip_status cs_zip_read(struct cs_zip *zip, struct cs_zip_entry *entry)
+{
+    const enum cs_zip_status status = open_entry(zip, entry->name, &entry->length);
+    if (status != CS_ZIP_READ) {
+        return status;
+    }
     zip->budget -= entry->length;
     char *bytes = CS_NEW_ARRAY(zip->arena, char, entry->length + 1);
     entry->bytes = bytes;
     bool is_whole = unzReadCurrentFile(zip->file, bytes, (unsigned)entry->length) ==
                     (int)entry->length;
     return unzCloseCurrentFile(zip->file) == UNZ_OK && is_whole ? CS_ZIP_READ : CS_ZIP_DAMAGED;
+}
+
+enum cs_zip_status cs_zip_stream(struct cs_zip *zip, const char *name, cs_zip_piece *take,
+                                 void *context)
+{
+    char piece[16 << 10];
+    size_t left = 0;
+    const enum cs_zip_status status = open_entry(zip, name, &left);
+    if (status != CS_ZIP_READ) {
+        return status;
+    }
+    bool is_whole = true;
+    for (bool more = true; more && left > 0;) {
+        const size_t length = left < sizeof piece ? left : sizeof piece;
+        is_whole = unzReadCurrentFile(zip->file, piece, (unsigned)length) == (int)length;
+        left -= length;
+        zip->budget -= length;
+        more = is_whole && take(context, piece, length);
+    }
+    return unzCloseCurrentFile(zip->file) == UNZ_OK && is_whole ? CS_ZIP_READ : CS_ZIP_DAMAGED;
+}
+
+uint64_t cs_zip_size(struct cs_zip *zip, const char *name)
+{
+    unz_file_info64 facts;
+    return find(zip, name, &facts) == CS_ZIP_READ ? facts.uncompressed_size : 0;
 }
 
 void cs_zip_close(struct cs_zip *zip)

@@ -1,6 +1,6 @@
-/* reports/formats/word/zip.h: ZIP archives in memory. */
-#ifndef CS_WORD_ZIP_H
-#define CS_WORD_ZIP_H
+/* sim/zip/zip.h: ZIP archives in memory. */
+#ifndef CS_ZIP_H
+#define CS_ZIP_H
 
 #include "sim/base/text.h"
 
@@ -32,6 +32,16 @@ struct cs_zip *cs_zip_open(struct cs_arena *arena, const char *bytes, size_t len
 
 /* Unpacks the entry whose name `entry` has, in any letter case, into the arena. */
 enum cs_zip_status cs_zip_read(struct cs_zip *zip, struct cs_zip_entry *entry);
+
+/* Takes the next bytes of an entry; false: it needs no more. */
+typedef bool cs_zip_piece(void *context, const char *bytes, size_t length);
+
+/* Hands that entry to `take` piece by piece. Only what is unpacked counts toward the budget. */
+enum cs_zip_status cs_zip_stream(struct cs_zip *zip, const char *name, cs_zip_piece *take,
+                                 void *context);
+
+/* Its unpacked size in bytes; 0 if it is missing. */
+uint64_t cs_zip_size(struct cs_zip *zip, const char *name);
 
 void cs_zip_close(struct cs_zip *zip);
 

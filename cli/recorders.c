@@ -1,0 +1,183 @@
+#include "cli/recorders.h"
+
+#include <string.h>
+
+#include "cli/paths.h"
+#include "import/recorders/recorders.h"
+#include "import/spreadsheet/spreadsheet.h"
+#include "scenarios/reader/file.h"
+#include "scenarios/reader/save.h"
+#include "sim/base/json_writer.h"
+
+static const char *name_of(const struct cs_recorders_job *job)
+{
+    return strcmp(job->path, "-") == 0 ? "standard input" : job->path;
+}
+
+static int refuse(const struct cs_recorders_job *job, const char *why)
+{
+    cs_say("%s: %s", name_of(job), why);
+    return CS_EXIT_USAGE;
+}
+
+int cs_recorders_open(struct cs_arena *arena, struct cs_recorders_job *job, bool *is_table)
+{
+    struct cs_text bytes = {0};
+    struct cs_list_error error = {"found more than 256 MB. Remove the columns that aren't needed",
+                                  false};
+    const bool fits = cs_file_size(job->path) <= CS_SHEET_FILE_BYTES;
+    const int status = fits ? cs_read_input(arena, job->path, &bytes) : CS_EXIT_HELD;
+    if (status == CS_EXIT_HELD && fits && bytes.length <= CS_SHEET_FILE_BYTES) {
+        job->order.list = cs_recorders_read(arena, bytes.length == 0 ? "" : bytes.bytes,
+                                            bytes.length, &error);
+    }
+    cs_text_free(&bytes);
+    if (is_table != NULL) {
+        *is_table = error.is_table;
+    }
+    if (status != CS_EXIT_HELD || job->order.list != NULL) {
+        return status;
+    }
+    return is_table == NULL || *is_table ? refuse(job, error.text) : CS_EXIT_USAGE;
+}
+
+static void count(struct cs_recorders_job *job, const struct cs_design *design)
+{
+    for (int i = 0; i < design->n_components; i++) {
+        job->recorders += design->components[i].type == CS_C_RECORDING_SERVER;
+        job->standbys += design->components[i].type == CS_C_FAILOVER_RECORDING_SERVER;
+    }
+    job->sites = cs_count_domains(design, CS_DOMAIN_SITE);
+    job->rooms = cs_count_domains(design, CS_DOMAIN_ROOM);
+    job->cameras = design->xprotect.cameras;
+}
+
+static void note_uncounted(struct cs_arena *arena, const struct cs_recorders_job *job,
+                           struct cs_text *notes)
+{
+    const struct cs_recorder_list *list = job->order.list;
+    const char **names = CS_NEW_ARRAY(arena, const char *, list->count);
+    size_t uncounted = 0;
+    bool has_any = false;
+    for (const struct cs_listed_server *it = list->servers; it < list->servers + list->count;
+         it++) {
+        names[uncounted] = it->names[CS_LIST_RECORDER];
+        uncounted += !it->is_standby && it->cameras == CS_UNCOUNTED;
+        has_any |= it->cameras > 0;
+    }
+    if (job->cameras == 0 && has_any && uncounted > 0) {
+        cs_text_printf(notes, "Results count no cameras until these servers have a number: %s.\n",
+                       cs_diag_list(arena, names, uncounted));
+    }
+}
+
+int cs_recorders_apply(struct cs_arena *arena, struct cs_recorders_job *job,
+                       const struct cs_source *source, struct cs_changes changes)
+{
+    const struct cs_design *design = cs_source_design(arena, source, changes, NULL);
+    if (!design->xprotect.present) {
+        return refuse(job, "recording servers require a design with XProtect, such as that of "
+                           "clustersim init design --template xprotect");
+    }
+    struct cs_edit edit;
+    struct cs_text notes = {0};
+    struct cs_text json = {0};
+    cs_text_puts(&notes, job->order.list->notes);
+    cs_edit_open(&edit, arena, source, changes, design);
+    const char *wrong = cs_edit_recorders(&edit, job->order, &notes);
+    cs_tree_save(edit.root, cs_design_schema(arena, source), &json);
+    cs_edit_close(&edit);
+    job->json = cs_text_keep(arena, &json);
+    struct cs_diags diags;
+    cs_diags_init(&diags, arena);
+    design = wrong != NULL ? NULL
+                           : cs_design_read(arena, "", job->json, strlen(job->json), NULL, &diags);
+    if (design != NULL) {
+        count(job, design);
+        note_uncounted(arena, job, &notes);
+    } else if (wrong == NULL) {
+        wrong = cs_arena_printf(arena, "the design can't have these servers. %s: %s",
+                                diags.kept[0].path, diags.kept[0].message);
+    }
+    job->notes = cs_text_keep(arena, &notes);
+    return wrong == NULL ? CS_EXIT_HELD : refuse(job, wrong);
+}
+
+/* ---- What was read ---- */
+
+static void add_count(struct cs_text *out, const char *before, int count, const char *noun)
+{
+    if (count > 0) {
+        cs_text_printf(out, "%s%d %s%s", before, count, noun, count == 1 ? "" : "s");
+    }
+}
+
+/* Sentences, a line each. */
+static char *account_of(struct cs_arena *arena, const struct cs_recorders_job *job)
+{
+    const struct cs_recorder_list *list = job->order.list;
+    struct cs_text out = {0};
+    cs_text_printf(&out, "Read %s%s%s. The design has ", cs_path_base(name_of(job)),
+                   list->sheet == NULL ? "" : ", sheet ", list->sheet == NULL ? "" : list->sheet);
+    cs_text_printf(&out, "%d recording server%s", job->recorders, job->recorders == 1 ? "" : "s");
+    add_count(&out, " with ", job->cameras, "camera");
+    add_count(&out, ", ", job->standbys, "standby");
+    add_count(&out, ", ", job->sites, "site");
+    add_count(&out, ", ", job->rooms, "room");
+    cs_text_puts(&out, ".\n");
+    if (list->n_ignored > 0) {
+        cs_text_printf(&out, "Ignored column%s: %s.\n", list->n_ignored == 1 ? "" : "s",
+                       cs_diag_list(arena, list->ignored, list->n_ignored));
+    }
+    cs_text_puts(&out, job->notes);
+    char *text = cs_arena_text(arena, out.bytes, out.length);
+    cs_text_free(&out);
+    return text;
+}
+
+/* Ends the first line, and moves on; NULL after the last. */
+static const char *next_line(char **text)
+{
+    char *line = *text;
+    char *end = strchr(line, '\n');
+    if (end != NULL) {
+        *end = '\0';
+        *text = end + 1;
+    }
+    return end == NULL ? NULL : line;
+}
+
+void cs_recorders_tell(struct cs_arena *arena, const struct cs_recorders_job *job,
+                       struct cs_paper *paper)
+{
+    char *text = account_of(arena, job);
+    for (const char *line; (line = next_line(&text)) != NULL;) {
+        if (paper == NULL) {
+            cs_say("%s", line);
+        } else {
+            cs_paper_text(paper, 0, CS_INK_PLAIN, line);
+        }
+    }
+}
+
+void cs_recorders_json(struct cs_arena *arena, const struct cs_recorders_job *job, const char *file,
+                       struct cs_text *out)
+{
+    const struct cs_recorder_list *list = job->order.list;
+    char *text = account_of(arena, job);
+    cs_json_begin(out, NULL, "{");
+    cs_json_text(out, "designFile", file);
+    cs_json_integer(out, "recorders", job->recorders);
+    cs_json_integer(out, "standbys", job->standbys);
+    cs_json_integer(out, "cameras", job->cameras);
+    cs_json_begin(out, "ignoredColumns", "[");
+    for (size_t i = 0; i < list->n_ignored; i++) {
+        cs_json_text(out, NULL, list->ignored[i]);
+    }
+    cs_text_puts(out, "]");
+    cs_json_begin(out, "notes", "[");
+    for (const char *line; (line = next_line(&text)) != NULL;) {
+        cs_json_text(out, NULL, line);
+    }
+    cs_text_puts(out, "]}\n");
+}

@@ -1,0 +1,22 @@
+/* import/spreadsheet/cells.h: collects the cells of one row, for both readers. */
+#ifndef CS_IMPORT_SPREADSHEET_CELLS_H
+#define CS_IMPORT_SPREADSHEET_CELLS_H
+
+#include "import/spreadsheet/spreadsheet.h"
+
+/* Begins zeroed. */
+struct cs_cells {
+    cs_row_taker *take;
+    void *context;
+    size_t count;
+    size_t lengths[CS_SHEET_COLUMNS];
+    char texts[CS_SHEET_COLUMNS][CS_SHEET_CELL_BYTES + 1];
+};
+
+/* Adds text, which may be empty, to a cell of the row. */
+void cs_cells_add(struct cs_cells *cells, size_t column, const char *text, size_t length);
+
+/* Hands the row over unless it is empty, and begins the next. False: no further row is wanted. */
+bool cs_cells_finish(struct cs_cells *cells, uint32_t number);
+
+#endif

@@ -1,0 +1,68 @@
+/* Designs from a table of recording servers: `init design --recorders` and `import`. */
+#include <criterion/criterion.h>
+
+#include "tests/cli/test/suite_support.h"
+
+#define CAMPUS                                                                                     \
+    "printf 'Recorder;Room;Cameras;Hot standby\\nR1;North;100;S1\\nR2;North;250;\\n"               \
+    "R3;South;50;\\nS1;South;;\\n' >t.csv; "
+#define SHOPS                                                                                      \
+    "{ echo Recorder,Site,Cameras; echo HQ1,Head office,120; echo HQ2,Head office,80; "            \
+    "for i in $(seq 40); do echo S$i,Shop $i,$((i % 5 + 4)); done; } >t.csv; "
+#define INIT    "@ init design d.json --recorders t.csv"
+#define CAMERAS "jq -c '[.XProtect.Components[] | select(.Cameras) | .Computer, .Cameras]' d.json"
+
+Test(recorders, the_loss_of_a_room_costs_its_own_cameras)
+{
+    expect(CAMPUS INIT, 0, "3 recording servers with 400 cameras, 1 standby");
+    expect("@ run d.json --fault 'FailDomain South' --runs 1 --width 900", 0, "50 of 400 cameras");
+}
+
+Test(recorders, a_table_replaces_the_recorders_of_a_design_and_keeps_the_rest)
+{
+    expect(CAMPUS "@ init design p.json --template xprotect --target 'Log in=99.95%' >o; "
+                  "cp p.json before; @ import t.csv --design p.json -o d.json && cmp p.json before "
+                  "&& grep -c 99.95 d.json && " CAMERAS,
+           0, "1\n[\"R1\",100,\"R2\",250,\"R3\",50]\n");
+    expect("@ import t.csv --design d.json -o again.json && cmp d.json again.json", 0, "");
+}
+
+Test(recorders, an_error_writes_nothing)
+{
+    expect("printf 'Recorder,Cameras\\nR1,many\\n' >t.csv; " INIT, 2,
+           "t.csv: row 2, column B (Cameras): found \"many\"");
+    expect("test -e d.json", 1, "");
+}
+
+Test(recorders, ignored_cells_reach_no_file_and_no_message)
+{
+    expect("printf 'Name,Channel,Address,Password,RecorderName\\nDoor,0,10.9.8.7,hunter2,R1\\n' "
+           ">t.csv; " INIT
+           " >out 2>&1; @ import t.csv --design d.json -o e.json --json >>out 2>&1; "
+           "printf 'Door,0,10.9.8.7,hunter2,\\n' >>t.csv; " INIT " --force >>out 2>&1; "
+           "rm t.csv; grep -rl 'hunter2\\|10.9.8.7' .; grep -c Password out",
+           0, "2\n");
+    expect("grep -rq 'hunter2\\|10.9.8.7' .", 1, "");
+}
+
+Test(recorders, a_table_states_no_editions)
+{
+    expect(CAMPUS INIT " >o 2>&1; grep -q 'Enterprise\\|Corporate' d.json", 1, "");
+}
+
+Test(recorders, a_head_office_with_forty_shops_keeps_its_servers_at_home)
+{
+    expect(SHOPS INIT " --target 'Log in=server 5m' --target 'Recording=server 5m'", 0,
+           "42 recording servers with 440 cameras, 41 sites");
+    expect("@ assess d.json --years 20 --save e.json >o; jq -c '[.Nodes[], .Computers[] | "
+           "select(.FaultDomain // \"\" | test(\"Shop\"))] | {inShops: length}' e.json",
+           0, "{\"inShops\":40}");
+}
+
+Test(recorders, a_currency_is_the_same_by_its_symbol)
+{
+    expect(CAMPUS INIT " --target 'Recording=server 5m' >o 2>&1; @ assess d.json --years 20 "
+                       "--price 'standby=€7.000' --budget 'EUR 90,000' --no-test-plan >o; "
+                       "echo status $(($? == 2))",
+           0, "status 0");
+}

@@ -1,0 +1,274 @@
+/* Tables of recording servers, as people save them. */
+#include "import/recorders/recorders.h"
+
+#include <criterion/criterion.h>
+#include <string.h>
+
+#include "sim/base/random.h"
+#include "sim/base/text.h"
+#include "sim/zip/zip.h"
+#include "tests/size.h"
+
+static struct cs_arena *arena;
+
+static void set_up(void)
+{
+    arena = cs_arena_new(CS_MEMORY_MOST);
+}
+
+static void tear_down(void)
+{
+    cs_arena_free(arena);
+}
+
+TestSuite(recorder_tables, .init = set_up, .fini = tear_down);
+
+static const struct cs_recorder_list *read_bytes(const char *bytes, size_t length)
+{
+    struct cs_list_error error;
+    const struct cs_recorder_list *list = cs_recorders_read(arena, bytes, length, &error);
+    cr_assert_not_null(list, "%s: %.*s", error.text, (int)length, bytes);
+    return list;
+}
+
+static const struct cs_recorder_list *read_text(const char *text)
+{
+    return read_bytes(text, strlen(text));
+}
+
+static void expect_error(const char *text, const char *expected)
+{
+    struct cs_list_error error;
+    cr_assert_null(cs_recorders_read(arena, text, strlen(text), &error), "%s", expected);
+    cr_expect(strstr(error.text, expected) != NULL, "no \"%s\" in: %s", expected, error.text);
+}
+
+/* ---- The same table in every form ---- */
+
+enum { RECORDER, ROOM, CAMERAS, AREA, REMARK, WIDTH, ROWS_MOST = 40 };
+
+struct grid {
+    const char *cells[ROWS_MOST][WIDTH]; /* NULL: empty */
+    size_t rows;
+};
+
+#define PICK(random, array) (array)[cs_stream_below(random, CS_LEN(array))]
+
+/* Adds a byte order mark, and changes UTF-8 of at most two bytes a letter. */
+static void encode(const char *text, uint64_t encoding, struct cs_text *out)
+{
+    enum { UTF8, UTF8_MARKED, ANSI, UTF16 };
+    cs_text_puts(out, encoding == UTF8_MARKED ? "\xEF\xBB\xBF"
+                      : encoding == UTF16     ? "\xFF\xFE"
+                                              : "");
+    for (const unsigned char *at = (const unsigned char *)text; *at != '\0'; at++) {
+        char letter[2] = {(char)*at, '\0'};
+        if (encoding >= ANSI && *at >= 0xC0) {
+            letter[0] = (char)(((at[0] & 0x03) << 6) | (at[1] & 0x3F));
+            at++;
+        }
+        cs_text_add(out, letter, encoding == UTF16 ? 2 : 1);
+    }
+}
+
+static void write_text(const struct grid *grid, struct cs_stream *random, struct cs_text *out)
+{
+    static const char *const separators[] = {",", ";", "\t", "|"}, *const ends[] = {"\n", "\r\n"};
+    const char *separator = PICK(random, separators), *end = PICK(random, ends);
+    const bool quotes_all = cs_stream_below(random, 3) == 0;
+    struct cs_text text = {0};
+    for (size_t row = 0; row < grid->rows; row++) {
+        for (int column = 0; column < WIDTH; column++) {
+            const char *cell = grid->cells[row][column] == NULL ? "" : grid->cells[row][column];
+            const char *quote = quotes_all || strstr(cell, separator) != NULL ? "\"" : "";
+            cs_text_printf(&text, "%s%s%s%s", quote, cell, quote,
+                           column + 1 < WIDTH ? separator : end);
+        }
+    }
+    encode(cs_text_keep(arena, &text), cs_stream_below(random, 4), out);
+}
+
+/* Excel shares its texts; other programs write them into the cells. */
+static void write_workbook(const struct grid *grid, bool shares_texts, struct cs_text *out)
+{
+    struct cs_text sheet = {0}, texts = {0};
+    int shared = 0;
+    for (size_t row = 0; row < grid->rows; row++) {
+        cs_text_printf(&sheet, "<row r=\"%zu\">", row + 1);
+        for (int column = 0; column < WIDTH; column++) {
+            const char *cell = grid->cells[row][column];
+            if (cell == NULL) {
+                continue;
+            }
+            cs_text_printf(&sheet, "<c r=\"%c%zu\"", 'A' + column, row + 1);
+            if (cell[strspn(cell, "0123456789")] == '\0') {
+                cs_text_printf(&sheet, "><v>%s</v></c>", cell);
+            } else if (shares_texts) {
+                cs_text_printf(&sheet, " t=\"s\"><v>%d</v></c>", shared++);
+                cs_text_printf(&texts, "<si><t>%s</t></si>", cell);
+            } else {
+                cs_text_printf(&sheet, " t=\"inlineStr\"><is><t>%s</t></is></c>", cell);
+            }
+        }
+        cs_text_puts(&sheet, "</row>");
+    }
+    struct cs_zip_entry entries[] = {
+        {"xl/workbook.xml",
+         "<workbook xmlns:r=\"r\"><sheets><sheet name=\"Servers\" r:id=\"a\"/></sheets></workbook>",
+         0},
+        {"xl/_rels/workbook.xml.rels",
+         "<Relationships><Relationship Id=\"a\" Type=\"t/worksheet\" Target=\"s.xml\"/>"
+         "<Relationship Id=\"b\" Type=\"t/sharedStrings\" Target=\"t.xml\"/></Relationships>",
+         0},
+        {"xl/s.xml",
+         cs_arena_printf(arena, "<worksheet><sheetData>%s</sheetData></worksheet>",
+                         cs_text_keep(arena, &sheet)),
+         0},
+        {"xl/t.xml", cs_arena_printf(arena, "<sst>%s</sst>", cs_text_keep(arena, &texts)), 0}};
+    for (size_t i = 0; i < CS_LEN(entries); i++) {
+        entries[i].length = strlen(entries[i].bytes);
+    }
+    cs_zip_write(entries, CS_LEN(entries), out);
+}
+
+/* `at`: the position of each column. Returns the number of servers. */
+static size_t random_table(struct cs_stream *random, const int *at, struct grid *grid,
+                           struct cs_listed_server *servers)
+{
+    static const char *const titles[WIDTH][3] = {{"Recorder", "RECORDING SERVER", "host name"},
+                                                 {"Room", "Server room", "RAUM"},
+                                                 {"Cameras", "# Cameras", "camera_count"},
+                                                 {"Area", "zone", "Coverage"},
+                                                 {"Remark", "Password", "IP address"}};
+    static const char *const rooms[] = {"North", "Süd", "Hall 2, basement", "A; B"};
+    if (cs_stream_below(random, 2) == 0) {
+        grid->cells[grid->rows][0] = "Servers of the campus, March";
+        grid->rows += 1 + cs_stream_below(random, 2);
+    }
+    for (int column = 0; column < WIDTH; column++) {
+        grid->cells[grid->rows][at[column]] = PICK(random, titles[column]);
+    }
+    const size_t count = 1 + cs_stream_below(random, 12);
+    int total = 0;
+    for (struct cs_listed_server *it = servers; it < servers + count; it++) {
+        grid->rows += 1 + (cs_stream_below(random, 5) == 0);
+        const char **cells = grid->cells[grid->rows];
+        it->row = (uint32_t)grid->rows + 1;
+        it->cameras = 1 + (int)cs_stream_below(random, 1500);
+        total += it->cameras;
+        cells[at[RECORDER]] = it->names[CS_LIST_RECORDER] = cs_arena_printf(arena, "NVR-%u",
+                                                                            it->row);
+        cells[at[ROOM]] = it->names[CS_LIST_ROOM] = PICK(random, rooms);
+        cells[at[AREA]] = it->names[CS_LIST_AREA] = cs_stream_below(random, 2) ? "Gates" : NULL;
+        cells[at[REMARK]] = "a|b,c";
+        cells[at[CAMERAS]] = it->cameras >= 1000 && cs_stream_below(random, 2) == 0
+                                 ? cs_arena_printf(arena, "1,%03d", it->cameras - 1000)
+                                 : cs_arena_printf(arena, "%d", it->cameras);
+    }
+    if (cs_stream_below(random, 2) == 0) {
+        grid->rows++;
+        grid->cells[grid->rows][at[RECORDER]] = cs_stream_below(random, 2) ? "Total" : NULL;
+        grid->cells[grid->rows][at[CAMERAS]] = cs_arena_printf(arena, "%d", total);
+    }
+    grid->rows++;
+    return count;
+}
+
+static const char *described(const struct cs_listed_server *it)
+{
+    return cs_arena_printf(arena, "%u %s/%s/%s/%d/%d", it->row, it->names[CS_LIST_RECORDER],
+                           it->names[CS_LIST_ROOM] == NULL ? "" : it->names[CS_LIST_ROOM],
+                           it->names[CS_LIST_AREA] == NULL ? "" : it->names[CS_LIST_AREA],
+                           it->cameras, it->is_standby);
+}
+
+Test(recorder_tables, every_form_gives_the_same_servers)
+{
+    for (uint32_t seed = 0; seed < SIZED(1000, 100); seed++) {
+        struct cs_stream random = cs_stream_named(1, seed, "table");
+        int at[WIDTH] = {0};
+        for (int column = 0; column < WIDTH; column++) {
+            const uint64_t other = cs_stream_below(&random, (uint64_t)column + 1);
+            at[column] = at[other];
+            at[other] = column;
+        }
+        struct grid grid = {0};
+        struct cs_listed_server servers[ROWS_MOST] = {0};
+        const size_t count = random_table(&random, at, &grid, servers);
+        struct cs_text file = {0};
+        if (seed % 4 == 0) {
+            write_workbook(&grid, seed % 8 == 0, &file);
+        } else {
+            write_text(&grid, &random, &file);
+        }
+        const struct cs_recorder_list *list = read_bytes(file.bytes, file.length);
+        cr_assert_eq(list->count, count, "seed %u", seed);
+        cr_assert_eq(list->n_ignored, 1, "seed %u", seed);
+        for (size_t i = 0; i < count; i++) {
+            cr_assert_str_eq(described(&list->servers[i]), described(&servers[i]), "seed %u", seed);
+        }
+        cs_text_free(&file);
+    }
+}
+
+/* ---- Meanings ---- */
+
+Test(recorder_tables, standbys_have_rows)
+{
+    const struct cs_recorder_list *list = read_text("Recorder,Cameras,Hot standby,Primary group\n"
+                                                    "A,10,B,\nB,,,\nC,20,,Pool\nD,,,Pool\nE,,,\n");
+    static const bool expected[] = {false, true, false, true, false};
+    cr_assert_eq(list->count, CS_LEN(expected));
+    for (size_t i = 0; i < list->count; i++) {
+        cr_expect_eq(list->servers[i].is_standby, expected[i], "row %zu", i + 2);
+    }
+}
+
+Test(recorder_tables, a_camera_report_is_counted)
+{
+    const struct cs_recorder_list *list = read_text(
+        "#TYPE System.Management.Automation.PSCustomObject\n"
+        "Name,Channel,Enabled,Password,RecorderName\n"
+        "Door,0,True,x,R1\nGate,1,False,x,R1\nHall,0,True,x,R2\nYard,0,True,x,r1\n");
+    cr_assert_eq(list->count, 2);
+    cr_expect_str_eq(described(&list->servers[0]), "3 R1///2/0");
+    cr_expect_str_eq(described(&list->servers[1]), "5 R2///1/0");
+}
+
+Test(recorder_tables, a_wrong_total_is_noted)
+{
+    cr_expect(strstr(read_text("Recorder,Cameras\nA,10\nB,20\nTotal,40\n")->notes,
+                     "The total in row 4 is 40, but the rows above it have 30") != NULL);
+}
+
+Test(recorder_tables, an_error_has_its_row_and_column)
+{
+    expect_error("Room,Recorder\nA,R1\n\nB,r1\n",
+                 "row 4, column B (Recorder): \"r1\" is also in row 2");
+    expect_error("Recorder;Cams\nR1;about 40\n", "row 2, column B (Cams): found \"about 40\"");
+    expect_error("Recorder;Cameras\nR1;4,5\n", "row 2, column B (Cameras): found \"4,5\"");
+    expect_error("Recorder;Cameras\nR1;-4\n", "row 2, column B (Cameras): found \"-4\"");
+    expect_error("Recorder,Cameras\nR1,5\n,7\n", "row 3, column A (Recorder): found an empty cell");
+    expect_error("Recorder,Cameras\nR1,1,200\n", "row 2: found 3 cells, expected 2");
+    expect_error("Recorder,Hot standby\nR1,S\nR2,S\n",
+                 "row 3, column B (Hot standby): S is already");
+    expect_error("Recoder,Cameras\nR1,5\n", "found the title \"Recoder\", expected \"Recorder\"");
+    expect_error("Recorder,Cameras\n", "found no server below the titles");
+    expect_error("", "found no column \"Recorder\"");
+}
+
+Test(recorder_tables, limits_are_named)
+{
+    struct cs_text servers = {0}, cameras = {0};
+    cs_text_puts(&servers, "Recorder\n");
+    for (int i = 0; i <= CS_LISTED_MOST; i++) {
+        cs_text_printf(&servers, "R%d\n", i);
+    }
+    expect_error(cs_text_keep(arena, &servers),
+                 "row 252, column A (Recorder): found more than 250");
+    cs_text_puts(&cameras, "Recorder,Camera\n");
+    for (int i = 0; i <= CS_LIST_ROWS_MOST; i++) {
+        cs_text_puts(&cameras, "R,c\n");
+    }
+    expect_error(cs_text_keep(arena, &cameras), "found more than 100,000 rows");
+}
