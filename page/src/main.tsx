@@ -1,5 +1,6 @@
 import { render } from 'preact';
 import { useEffect } from 'preact/hooks';
+import { Architecture } from './architecture/architecture';
 import { Assessment } from './assessment/assessment';
 import { stopOtherJobs } from './assessment/job';
 import { Availability } from './availability/availability';
@@ -7,10 +8,11 @@ import { Design } from './design/design';
 import { OpenFile } from './design/open-file';
 import { Failures } from './failures/failures';
 import { Import } from './import/import';
-import { Tabs, useTab } from './parts/tabs';
+import { slug, Tabs, useTab } from './parts/tabs';
 import { ThemeButton } from './parts/theme';
 import { UndoRedo } from './parts/undo';
 import { useMedia } from './parts/use-media';
+import { restoreMemo } from './program/memo';
 import { Program } from './program/program';
 import { Share } from './share/share';
 import { useScenario } from './state/use-scenario';
@@ -19,20 +21,38 @@ import './style/page.css';
 import { stopOtherSearches } from './weak-points/search';
 import { WeakPoints } from './weak-points/weak-points';
 
-const TABS = { Failures, Design, Availability, 'Weak points': WeakPoints, Assessment, Import };
+/** In the order of an architect's work. */
+const TABS = {
+    Design,
+    Architecture,
+    Failures,
+    Availability,
+    'Weak points': WeakPoints,
+    Assessment,
+    Import,
+};
 type Name = keyof typeof TABS;
-const NAMES = Object.keys(TABS) as [Name, ...Name[]];
+const NAMES = Object.keys(TABS) as Name[];
+const NEXT: Partial<Record<Name, readonly [Name, string]>> = {
+    Design: ['Architecture', 'set targets, and choose the architecture'],
+    Architecture: ['Failures', 'try failures'],
+    Failures: ['Assessment', 'get the document'],
+    Availability: ['Assessment', 'get the document'],
+    'Weak points': ['Assessment', 'get the document'],
+};
 const program = new Program();
+void restoreMemo();
 
 function Page() {
-    const tab = useTab(NAMES);
+    const tab = useTab(NAMES, 'Failures');
     const { scenario, past, change, undo, redo } = useScenario();
-    const isNarrow = useMedia('(max-width: 1120px)');
+    const isNarrow = useMedia('(max-width: 1220px)');
     useEffect(() => {
         stopOtherSearches(scenario.design);
         stopOtherJobs(scenario.design);
     }, [scenario.design]);
     const Tab = TABS[tab];
+    const next = NEXT[tab];
     const view = { program, scenario, past, change };
     // Its buttons are about the simulation, which the real incidents have no part in.
     const share = tab !== 'Import' && <Share {...view} />;
@@ -50,6 +70,11 @@ function Page() {
             </header>
             <main>
                 <Tab {...view} />
+                {next && (
+                    <a class="button primary next" href={`#${slug(next[0])}`}>
+                        Next: {next[1]}
+                    </a>
+                )}
                 {isNarrow && share}
             </main>
         </>

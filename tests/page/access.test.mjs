@@ -17,7 +17,7 @@ test('keys alone reach every component and each of its failures', () =>
         await parts(page).first().waitFor();
         const all = await parts(page).evaluateAll(list => list.map(one => one.dataset.component));
         const reached = new Set();
-        for (let i = 0; i < all.length + 20; i++) {
+        for (let i = 0; i < all.length + 30; i++) {
             await page.keyboard.press('Tab');
             const at = await focused(page);
             if (!all.includes(at) || reached.has(at)) {

@@ -22,11 +22,11 @@ const price = (page, id) => page.getByRole('textbox', { name: `Price: ${titleOf(
 const finished = page => page.locator('.assessment[aria-busy=false]:not(.stale)').waitFor();
 
 // Assessments wait until `release`, so that tests see them run.
-const ASSESSMENT = /^assess .* --test-plan /;
+const ASSESSMENT = /^assess .* --(no-)?test-plan /;
 const withYears = years => ({
     fragment: '#assessment',
     held: ASSESSMENT,
-    edited: `args => (args.includes('--test-plan') ? [...args, '--years', '${years}']
+    edited: `args => (args.some(arg => arg.endsWith('-test-plan')) ? [...args, '--years', '${years}']
         : args.map((arg, at) => (args[at - 1] === '--years' ? '${years}' : arg)))`,
 });
 
@@ -76,7 +76,7 @@ test('an assessment is that of the command line', context => opening(async page 
 
     await context.test('it saves its files, and does not run again for a cover', async () => {
         const runs = () => countOf(page, ASSESSMENT);
-        const before = await runs();
+        const before = await runs() + 1; // once more, for the documents
         assert.equal(await saved(page, 'Save improved design'), improved);
         await button(page, 'Documents').press('Enter');
         await fitsAndIsAccessible(page);

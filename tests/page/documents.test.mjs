@@ -46,7 +46,6 @@ test('from the start screen to the Word files of a named design with two rooms',
     await tab(page, 'Assessment');
     await enter(page.getByRole('group', { name: 'Targets: availability' }).getByRole('spinbutton').first(), '99');
     const verdict = (await page.getByRole('heading', { level: 1 }).textContent()).replaceAll('\xa0', ' ');
-    const runs = await countOf(page, ASSESSMENT);
     await click(page, 'Documents');
     await field(page, 'Customer').fill('Müller & <Sons>');
     await field(page, 'Introduction').fill('You asked for a review.');
@@ -71,7 +70,7 @@ test('from the start screen to the Word files of a named design with two rooms',
     assert.equal(plan.name, 'stadium-north-test-plan.docx');
     assert.ok(plan.texts.some(one => one.includes('Stadium North')));
     assert.deepEqual(plan.texts.filter(one => /\bdesign\.json|Test in May/.test(one)), []);
-    assert.equal(await countOf(page, ASSESSMENT), runs);
+    assert.equal(await countOf(page, ASSESSMENT), 1);
 }));
 
 test('a Word file with a template is that of the command line, and is simulated once', () => opening(async page => {

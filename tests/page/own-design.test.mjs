@@ -79,7 +79,7 @@ test('rooms, hosts and recording servers are renamed, also in the events', () =>
     await tab(page, 'Failures');
     await fail(page, 'REC1', 'Power loss');
     await tab(page, 'Design');
-    await page.getByText('Names of places, hosts and recording servers').click();
+    await page.getByText('Names of places and hosts').click();
     await enter(field(page, 'Name of Room A'), 'room b');
     await page.getByRole('alert').filter({ hasText: 'Another part is already named room b.' }).waitFor();
     for (const [old, name] of [['Room A', 'North stand'], ['HOST1', 'ESX-N'], ['REC1', 'GATES']]) {
@@ -137,6 +137,7 @@ test('failure rates and repair times go into the design, the most uncertain firs
         { ServerHardware: { Every: 'exponential(2.5y)', Repair: '1h30m' } });
     await look(page);
     await reload(page);
+    await rates.getByRole('button', { name: /^Show all/ }).click();
     assert.deepEqual([await years.inputValue(), await hours.inputValue()], ['2.5', '1.5']);
     await enter(years, '');
     await enter(hours, '');
@@ -149,7 +150,7 @@ test('failure rates and repair times go into the design, the most uncertain firs
 
 test('an import points to the form for its recording servers', () => opening(async page => {
     await pick(page, 'Open file', 'docs/example-export/configuration.json');
-    await page.getByText('enter their number under "Recording servers" on the tab Design.').waitFor();
+    await page.getByText('enter them under "Recording servers" on the tab Design.').waitFor();
     await click(page, 'Use this design');
     await tab(page, 'Design');
     await enter(field(page, 'Recording servers'), '2');

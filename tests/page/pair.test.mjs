@@ -37,7 +37,6 @@ const design = JSON.parse(readFileSync('scenarios/designs/xprotect.json', 'utf8'
 const withFewYears = args => args.map((arg, at) => (args[at - 1] === '--years' ? '20' : arg));
 
 test('architectures are compared as on the command line, saved, and opened', () => opening(async page => {
-    await click(page, 'Compare architectures');
     const { architectures: { blocks, ways } } =
         await told('compare', design, '--architectures', '--years', '20');
     await page.locator('.blocks .gauge').first().waitFor();
@@ -50,7 +49,7 @@ test('architectures are compared as on the command line, saved, and opened', () 
     const unnamed = { Title: '', Description: '' };
     assert.deepEqual({ ...(await stateOf(page)).design, ...unnamed }, { ...pair.design, ...unnamed });
     await page.getByLabel('Mirrored on the pair').waitFor({ state: 'attached' });
-}, { fragment: '#availability', held: /^campaign/, edited: withFewYears }));
+}, { fragment: '#architecture', held: /^campaign/, edited: withFewYears }));
 
 test('the assessment offers another architecture, which keeps the name of the design', () => opening(async page => {
     const single = JSON.parse(readFileSync('scenarios/designs/xprotect-standalone.json', 'utf8'));
@@ -61,4 +60,4 @@ test('the assessment offers another architecture, which keeps the name of the de
     await click(page, 'Replace');
     await page.getByRole('group', { name: 'Heartbeat network' }).waitFor();
     assert.equal((await stateOf(page)).design.Title, 'Museum');
-}, { edited: args => (args.includes('--test-plan') ? [...args, '--years', '20'] : args) }));
+}, { edited: args => (args.includes('--no-test-plan') ? [...args, '--years', '20'] : args) }));

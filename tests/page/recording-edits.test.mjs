@@ -68,7 +68,7 @@ test('the usual groups follow the pool and the places', () => {
 test('groups of the user stay, and new servers join them', () => {
     let design = edited(withOwnGroups(), { 'recording-servers': '6', 'standby-pool': '4' });
     assert.deepEqual(groups(design), { North: 'FOREC4,FOREC6', South: 'FOREC3,FOREC5' });
-    assert.deepEqual([choices(design, 'REC6'), on(design, 'REC6').Cameras], [['North', 'South'], 20]);
+    assert.deepEqual([choices(design, 'REC6'), on(design, 'REC6').Cameras], [['North', 'South'], 17]);
     design = edited(design, { 'standby-pool': '1' });
     assert.deepEqual([groups(design), choices(design, 'REC6')], [{ South: 'FOREC3' }, ['South', undefined]]);
 });

@@ -18,7 +18,7 @@ import { Progress } from './progress';
 import type { Result } from './result';
 import { SaveDialog } from './save-dialog';
 import { useUpgrades } from './use-upgrades';
-import { Upgrades, WantedTargets } from './wishes';
+import { Wishes } from './wishes';
 
 /** The last job that had a result. It is shown, and marked, until a newer one has its own. */
 let lastShown: Job | undefined;
@@ -27,7 +27,8 @@ const NO_TARGET = 'Enter a target to start the assessment.';
 const PURPOSE = 'It finds the cheapest changes with which your design meets its targets.';
 
 export function Assessment(view: View) {
-    const { catalogue, forbidden, allow, question, error: refusal } = useUpgrades(view);
+    const wishes = useUpgrades(view);
+    const { question, error: refusal } = wishes;
     const [isForced, setIsForced] = useState(false);
     const needsTarget = !isForced && !Object.keys(objectOf(view.scenario.design.Targets)).length;
     const job = useMemo(
@@ -74,12 +75,7 @@ export function Assessment(view: View) {
                     </Answer>
                 )}
                 {needsTarget && <Start onStart={setIsForced.bind(null, true)} />}
-                <div class="wishes form">
-                    <WantedTargets {...view} />
-                    {catalogue && catalogue.upgrades.length > 0 && (
-                        <Upgrades {...view} {...catalogue} {...{ forbidden, allow }} />
-                    )}
-                </div>
+                <Wishes {...view} wishes={wishes} />
             </div>
         </div>
     );

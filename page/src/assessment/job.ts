@@ -1,6 +1,6 @@
 /**
- * One run of `assess`. It takes long, so it leaves snapshots for its documents, and belongs to no
- * component: it goes on while another tab is shown.
+ * One run of `assess`: for the answer alone, or with snapshots for its documents, which need more
+ * simulations. It belongs to no component: it goes on while another tab is shown.
  */
 import { Cancelled } from '../program/lane';
 import type { Files, Output, Progress, Snapshot } from '../program/messages';
@@ -21,7 +21,8 @@ import type { Result } from './result';
 export const DOCUMENT_FILE = `assessment${DEFERRED}`;
 export const PLAN_FILE = `test-plan${DEFERRED}`;
 export const IMPROVED_FILE = 'improved.json';
-const OUTPUTS = ['--report', DOCUMENT_FILE, '--test-plan', PLAN_FILE, '--save', IMPROVED_FILE];
+const FOR_ANSWER = ['--no-test-plan', '--save', IMPROVED_FILE];
+const FOR_DOCUMENTS = ['--report', DOCUMENT_FILE, '--test-plan', PLAN_FILE];
 const LANE = 'assessment';
 /** So many keep their results, for "Undo". */
 const KEPT = 8;
@@ -30,6 +31,15 @@ const KEPT = 8;
 export interface Question {
     readonly design: Design;
     readonly forbidden: readonly string[];
+}
+
+export interface Documents {
+    /** They have its summary. */
+    readonly scenario: Scenario | undefined;
+}
+
+export function forbiddingArgs({ forbidden }: Question): readonly string[] {
+    return forbidden.flatMap((id) => ['--forbid', id]);
 }
 
 /** The documents name this file, so it is the one that "Save" writes. */
@@ -57,8 +67,7 @@ export class Job {
     constructor(
         private readonly program: Program,
         readonly question: Question,
-        /** The documents have its summary. */
-        readonly scenario: Scenario | undefined,
+        readonly documents: Documents | undefined,
     ) {}
 
     start(): void {
@@ -119,11 +128,13 @@ export class Job {
     }
 
     async #run(): Promise<void> {
-        const { question, scenario } = this;
-        const { design, forbidden } = question;
+        const { question, documents } = this;
+        const { design } = question;
+        const scenario = documents?.scenario;
         const args = [
-            ...['assess', fileNameOf(design), '--json', ...OUTPUTS],
-            ...forbidden.flatMap((id) => ['--forbid', id]),
+            ...['assess', fileNameOf(design), '--json'],
+            ...(documents ? FOR_DOCUMENTS : FOR_ANSWER),
+            ...forbiddingArgs(question),
             ...(scenario ? ['--scenario', SCENARIO_FILE] : []),
         ];
         const input = {
@@ -136,7 +147,7 @@ export class Job {
         };
         const output = await this.program.run(args, input, { kind: LANE, onProgress });
         const { out, err, files, snapshots } = output;
-        if (!out.startsWith('{') || !snapshots?.[DOCUMENT_FILE]) {
+        if (!out.startsWith('{') || (documents && !snapshots?.[DOCUMENT_FILE])) {
             throw new Error(err);
         }
         this.result = JSON.parse(out) as Result;
@@ -155,11 +166,11 @@ export class Job {
 let jobs: readonly Job[] = [];
 
 /** The job that answers a question, as far as it has come. */
-export function jobOf(program: Program, question: Question, scenario?: Scenario): Job {
-    const key = JSON.stringify([question, scenario]);
+export function jobOf(program: Program, question: Question, documents?: Documents): Job {
+    const key = JSON.stringify([question, documents]);
     const job =
-        jobs.find((one) => JSON.stringify([one.question, one.scenario]) === key) ??
-        new Job(program, question, scenario);
+        jobs.find((one) => JSON.stringify([one.question, one.documents]) === key) ??
+        new Job(program, question, documents);
     const others = jobs.filter((one) => one !== job);
     const useful = others.filter(({ result, isRunning }) => isRunning || result);
     jobs = [...useful.slice(1 - KEPT), job];

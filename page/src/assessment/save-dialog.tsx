@@ -16,7 +16,10 @@ interface Props extends View {
 export function SaveDialog({ program, scenario, question, onClose }: Props) {
     const [hasScenario, setHasScenario] = useState(false);
     const included = hasScenario ? scenario : undefined;
-    const job = useMemo(() => jobOf(program, question, included), [program, question, included]);
+    const job = useMemo(
+        () => jobOf(program, question, { scenario: included }),
+        [program, question, included],
+    );
     useFollowed(job);
     useEffect(
         () => () => {
@@ -36,7 +39,7 @@ export function SaveDialog({ program, scenario, question, onClose }: Props) {
         <DocumentDialog title="Documents" {...{ program, offers, onClose }}>
             {scenario.actions.length > 0 && (
                 <Check
-                    label={`Include the scenario “${scenario.title}” (repeats the assessment)`}
+                    label={`Include the scenario “${scenario.title}”`}
                     checked={hasScenario}
                     onChange={setHasScenario}
                 />

@@ -7,7 +7,7 @@ import { useCluster } from '../failures/use-results';
 import { TextField } from '../parts/field';
 import type { View } from '../view';
 import type { Catalogue, Upgrade } from './result';
-import { amountOf, BUDGET, usePrices } from './use-upgrades';
+import { amountOf, BUDGET, usePrices, type useUpgrades } from './use-upgrades';
 
 const LIMITS = {
     Availability: 'Availability',
@@ -15,7 +15,7 @@ const LIMITS = {
     DataLoss: 'Data loss',
 };
 
-export function WantedTargets(view: View) {
+function WantedTargets(view: View) {
     const { cluster } = useCluster(view.program, view.scenario.design);
     const [limit, setLimit] = useState<Limit>('Availability');
     return (
@@ -68,7 +68,7 @@ function Amount({ name, text, error, placeholder, onEnter }: AmountProps) {
     );
 }
 
-export function Upgrades({ upgrades, parts, forbidden, allow, ...view }: Props) {
+function Upgrades({ upgrades, parts, forbidden, allow, ...view }: Props) {
     const { entered, enter } = usePrices(view);
     const { design } = view.scenario;
     const amount = (key: string, name: string, placeholder: string) => {
@@ -126,5 +126,18 @@ export function Upgrades({ upgrades, parts, forbidden, allow, ...view }: Props) 
                 </div>
             ))}
         </fieldset>
+    );
+}
+
+/** `wishes` are those of `useUpgrades`. */
+export function Wishes({ wishes, ...view }: View & { wishes: ReturnType<typeof useUpgrades> }) {
+    const { catalogue, forbidden, allow } = wishes;
+    return (
+        <div class="wishes form">
+            <WantedTargets {...view} />
+            {catalogue && catalogue.upgrades.length > 0 && (
+                <Upgrades {...view} {...catalogue} {...{ forbidden, allow }} />
+            )}
+        </div>
     );
 }

@@ -3,7 +3,6 @@ import { forThePage } from '../design/hints';
 import { ErrorNote } from '../parts/error-note';
 import { Unbroken } from '../parts/unbroken';
 import type { View } from '../view';
-import { Architectures } from './architectures';
 import './availability.css';
 import { Causes } from './causes';
 import { Comparison } from './comparison';
@@ -56,7 +55,6 @@ export function Availability(view: View) {
                     </div>
                 </div>
             )}
-            <Architectures {...view} />
             <Comparison {...view} />
         </div>
     );

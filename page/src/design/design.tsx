@@ -10,6 +10,7 @@ import { Downtime } from './downtime';
 import { Editor, type Wanted } from './editor';
 import { Choice } from './fields';
 import { Form } from './form';
+import { rowsOf } from './recorders/rows';
 import { Review } from './review';
 
 const WAYS = { form: 'Essentials', json: 'JSON' };
@@ -18,6 +19,7 @@ export function Design(view: View) {
     const { program, scenario } = view;
     const [way, setWay] = useState('form');
     const [wanted, setWanted] = useState<Wanted>();
+    const [recorder, setRecorder] = useState<{ name: string }>();
     const { cluster, error } = useCluster(program, scenario.design);
     const show = (next: Wanted) => {
         setWay('json');
@@ -29,32 +31,28 @@ export function Design(view: View) {
         selected: undefined,
         hasMenus: false,
         choose: ({ name }: Component) => {
-            show({ name });
+            if (way === 'form' && rowsOf(scenario.design).some((row) => row.Recorder === name)) {
+                setRecorder({ name });
+            } else {
+                show({ name });
+            }
         },
     };
     return (
         <div class={way === 'json' ? 'design json' : 'design'}>
             <Downtime {...view} />
-            <div class="plan">
-                <div class="inputs">
-                    <Choice
-                        label="Edit as"
-                        class="ways"
-                        choices={WAYS}
-                        value={way}
-                        onChange={setWay}
-                    />
-                    {way === 'json' ? (
-                        <Editor {...view} wanted={wanted} />
-                    ) : (
-                        cluster && <Form {...view} cluster={cluster} />
-                    )}
-                </div>
-                <div class="outcome">
-                    {error && <ErrorNote title="The design has errors." text={error} />}
-                    {cluster && <Diagram cluster={cluster} scene={scene} />}
-                    <Review {...view} onShow={show} />
-                </div>
+            <div class="inputs">
+                <Choice label="Edit as" class="ways" choices={WAYS} value={way} onChange={setWay} />
+                {way === 'json' ? (
+                    <Editor {...view} wanted={wanted} />
+                ) : (
+                    cluster && <Form {...view} cluster={cluster} wanted={recorder} />
+                )}
+            </div>
+            <div class="outcome">
+                {error && <ErrorNote title="The design has errors." text={error} />}
+                {cluster && <Diagram cluster={cluster} scene={scene} />}
+                <Review {...view} onShow={show} />
             </div>
         </div>
     );

@@ -2,11 +2,13 @@
  * The form's options that edit a design without `init`. Shared texts have a checksum of what `init`
  * and `edit` make of the other options, so these stay apart from them.
  */
-import { type Design, listOf, type Scenario, textOf } from '../state/scenario';
+import { type Design, listOf, objectOf, type Scenario, textOf } from '../state/scenario';
 import { hostsOf, mainPlacesOf } from './domains';
+import { MOBILE_SERVER, withMobileServer } from './edits/mobile';
 import { isTaken, type Named, withName } from './edits/names';
 import { put } from './edits/values';
 import {
+    areNodesApart,
     areRecordersVirtual,
     controlRoomOf,
     hasMirrorWitness,
@@ -14,6 +16,7 @@ import {
     routesOf,
     THIRD,
     withControlRoomIn,
+    withNodesApart,
     withoutEmptyThirdPlace,
     withPhysicalRecorders,
     withRoutes,
@@ -22,6 +25,7 @@ import {
     witnessPlaceOf,
 } from './edits/whereabouts';
 import type { Options } from './options';
+import { ofKind } from './standbys';
 
 /** A name is the option "Computers-3": that of this element of this list. */
 const NAME = /^(FaultDomains|Computers)-(\d+)$/;
@@ -31,8 +35,19 @@ function withWitnessPlace(design: Design, index: number): Design {
     return witnessPlaceOf(design) === index ? next : withoutEmptyThirdPlace(next);
 }
 
+/** Sets a member of a part of the design; an empty text removes it. */
+const stating = (part: string, member: string) => (design: Design, text: string) => ({
+    ...design,
+    [part]: put(design[part], { [member]: text || undefined }),
+});
+
 const EDITS: Readonly<Record<string, (design: Design, value: string) => Design>> = {
     title: (design, title) => put({ Title: '', ...design }, { Title: title || undefined }),
+    product: stating('XProtect', 'Product'),
+    'sql-edition': stating('SqlServer', 'Edition'),
+    'sql-release': stating('SqlServer', 'Version'),
+    mobile: (design, has) => withMobileServer(design, has === 'true'),
+    'nodes-apart': (design, are) => withNodesApart(design, are === 'true'),
     'witness-in': (design, index) => withWitnessPlace(design, Number(index)),
     'control-room': (design, index) => withControlRoomIn(design, Number(index)),
     routes: (design, count) => withRoutes(design, Number(count)),
@@ -43,6 +58,11 @@ const EDITS: Readonly<Record<string, (design: Design, value: string) => Design>>
 export function detailsOf(design: Design): Options {
     return {
         title: textOf(design.Title),
+        product: textOf(objectOf(design.XProtect).Product),
+        'sql-edition': textOf(objectOf(design.SqlServer).Edition),
+        'sql-release': textOf(objectOf(design.SqlServer).Version),
+        mobile: String(ofKind(design, MOBILE_SERVER).length > 0),
+        'nodes-apart': String(areNodesApart(design)),
         'witness-in': String(witnessPlaceOf(design) ?? ''),
         'control-room': String(controlRoomOf(design) ?? ''),
         routes: String(routesOf(design)),
@@ -84,7 +104,7 @@ function withWitnessesKept(before: Design, after: Design, hasNewPlaces: boolean)
     // A third place that the user has made for other things stays the one for witnesses.
     const otherwise = !hasNewPlaces && mainPlacesOf(before).length > THIRD ? THIRD : 0;
     const index = earlier === undefined || earlier < 0 ? otherwise : earlier;
-    const next = withWitnessesIn(after, hasNewPlaces ? Math.min(index, THIRD) : index, {
+    const next = withWitnessesIn(after, index, {
         share: hasNewPlaces || !hasShareWitness(before),
         mirror: hasNewPlaces || !hasMirrorWitness(before),
     });
@@ -95,7 +115,7 @@ function withWitnessesKept(before: Design, after: Design, hasNewPlaces: boolean)
 /** `after` is `before` with other options of `init`. The details then still hold. */
 export function withDetailsKept(before: Design, after: Design): Design {
     const places = mainPlacesOf(after);
-    const hasNewPlaces = places.join() !== mainPlacesOf(before).join();
+    const hasNewPlaces = mainPlacesOf(before).length === 0;
     let next = places.length ? withWitnessesKept(before, after, hasNewPlaces) : after;
     if (areRecordersVirtual(before) === true && hostsOf(next).length) {
         const hasNewHosts = hostsOf(next).length !== hostsOf(before).length;

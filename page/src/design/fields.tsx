@@ -94,3 +94,26 @@ export function Row({ label, error, help, unit, children }: RowProps) {
         </div>
     );
 }
+
+/** A choice among many. */
+export function List({ label, choices, value, error, help, onChange }: ChoiceProps) {
+    return (
+        <Row {...{ label, error, help }}>
+            {(attributes) => (
+                <select
+                    {...attributes}
+                    value={value}
+                    onChange={({ currentTarget }) => {
+                        onChange(currentTarget.value);
+                    }}
+                >
+                    {Object.entries(choices).map(([one, words]) => (
+                        <option key={one} value={one}>
+                            {words}
+                        </option>
+                    ))}
+                </select>
+            )}
+        </Row>
+    );
+}

@@ -1,15 +1,16 @@
 /** The essentials of a design. Each field changes only what it names. */
 import { NumberField, TextField } from '../parts/field';
 import type { Cluster } from '../program/cluster';
-import { type Design, objectOf, textOf } from '../state/scenario';
+import type { Design } from '../state/scenario';
 import type { View } from '../view';
-import { serversOf } from './domains';
-import { asOwn, isLab } from './edits/lab';
-import { Choice, Problem, Row } from './fields';
+import { mainPlacesOf, serversOf } from './domains';
+import { isLab } from './edits/lab';
+import { Choice, type Choices, List, Problem, Row } from './fields';
 import { Locations } from './locations';
 import { namedIn, Names } from './names';
 import { hasDisks, type Options, PAIR, withNodes } from './options';
-import { type Field, hostQuestions, placeQuestions } from './questions';
+import { type Field, hostQuestions, nodeQuestions, placeQuestions } from './questions';
+import { RecorderTable } from './recorders/table';
 import { endedBy, recordingQuestions } from './recording';
 import { Targets } from './targets';
 import { Templates } from './templates';
@@ -18,6 +19,12 @@ import { type OptionsState, useOptions } from './use-options';
 const MOST_NODES = 64;
 const VERSIONS = ['2025', '2022', '2019', '2016', '2012 R2', '2012', '2008 R2'];
 const SQL_VERSIONS = ['2025', '2022', '2019', '2017', '2016', '2014', '2012'];
+const EDITIONS = ['Enterprise', 'Standard', 'Express', ''];
+const PRODUCTS = ['Corporate', 'Expert', 'Professional+', 'Express+'];
+/** More are chosen from a list. */
+const MOST_CHOICES = 4;
+/** A design with more places has them from a table, which the choice of two doesn't describe. */
+const MOST_PLACES = 3;
 
 const CLUSTER: readonly Field[] = [
     ['places', 'Places', { none: 'One', Rack: '2 racks', Room: '2 rooms', Site: '2 sites' }],
@@ -50,6 +57,7 @@ const INFRASTRUCTURE: readonly Field[] = [
     ['hypervisor-ha', 'Hypervisor HA', { none: 'Off', vsphere: 'vSphere', 'hyper-v': 'Hyper-V' }],
     ['mirror', 'Storage arrays', { false: 'One', true: 'Two, mirrored' }],
     ['switches', 'Switches of each network', { 0: 'Not described', 1: '1', 2: '2, teamed' }],
+    ['mobile', 'Mobile server', { false: 'None', true: 'One' }],
     ['camera-network', 'Camera network', { false: 'Not described', true: 'Separate' }],
     [
         'monitoring',
@@ -73,6 +81,7 @@ function useful(fields: readonly Field[], options: Options, isCluster: boolean):
         controllers: hasDisks(options),
         mirror: hasDisks(options),
         sql: isXProtect && hasFailover,
+        mobile: isXProtect,
         'camera-network': isXProtect,
         'hypervisor-ha': Number(options.hosts) > 1,
     };
@@ -108,6 +117,9 @@ function Entry({ field, options, error, set }: OptionsState & { readonly field: 
             </Row>
         );
     }
+    if (choices && Object.keys(choices).length > MOST_CHOICES) {
+        return <List {...{ label, choices, help, value, onChange }} error={text} />;
+    }
     return choices ? (
         <Choice {...{ label, choices, help, onChange }} value={value} error={text} />
     ) : (
@@ -128,7 +140,7 @@ function Entry({ field, options, error, set }: OptionsState & { readonly field: 
 
 function Title({ design, options, error, set }: OptionsState & { readonly design: Design }) {
     const help = isLab(design)
-        ? "The lab of Milestone's guide. A change here gives it neutral names and addresses."
+        ? "The lab of Milestone's guide. A change removes its addresses, products and MOB1."
         : 'Documents and files carry this name. Enter that of the customer or the site.';
     const text = error?.option === 'title' ? error.text : undefined;
     return (
@@ -188,44 +200,51 @@ function Nodes({ nodes, error, set }: NodesProps) {
     );
 }
 
-/** The review says if it doesn't run on the version of Windows. */
-function SqlVersion({ scenario, change }: View) {
-    const sql = objectOf(scenario.design.SqlServer);
-    const now = textOf(sql.Version);
+/** Documents name only those that are stated. The review says if they don't fit together. */
+function Products({ design, options, error, set }: OptionsState & { readonly design: Design }) {
+    const list = (option: string, label: string, values: readonly string[]) => {
+        const value = String(options[option]);
+        const all = [...new Set([...values, value])].map((one) => [one, one || 'Not stated']);
+        return (
+            <List
+                {...{ label, value }}
+                choices={Object.fromEntries(all) as Choices}
+                error={error?.option === option ? error.text : undefined}
+                onChange={(next) => {
+                    set({ [option]: next });
+                }}
+            />
+        );
+    };
+    const products = PRODUCTS.map((one) => `XProtect ${one}`);
     return (
-        <Row label="SQL Server version">
-            {(attributes) => (
-                <select
-                    {...attributes}
-                    value={now}
-                    onChange={({ currentTarget: { value } }) => {
-                        const SqlServer = { ...sql, Version: value };
-                        change(asOwn({ ...scenario, design: { ...scenario.design, SqlServer } }));
-                    }}
-                >
-                    {[...new Set([...SQL_VERSIONS, now])].map((version) => (
-                        <option key={version} value={version}>
-                            {version || 'Unknown'}
-                        </option>
-                    ))}
-                </select>
-            )}
-        </Row>
+        <>
+            {list('windows', 'Windows Server', VERSIONS)}
+            {design.SqlServer && list('sql-release', 'SQL Server version', [...SQL_VERSIONS, ''])}
+            {design.SqlServer && list('sql-edition', 'SQL Server edition', EDITIONS)}
+            {design.XProtect && list('product', 'XProtect product', [...products, ''])}
+        </>
     );
 }
 
 interface Props extends View {
     readonly cluster: Cluster;
+    /** The recording server that the user clicked last. */
+    readonly wanted: { readonly name: string } | undefined;
 }
 
-export function Form({ cluster, ...view }: Props) {
+/** These show their errors themselves. */
+const OWN_ERRORS = /^(title|windows|product|sql-edition|sql-release|Computers-\d+)$/;
+
+export function Form({ cluster, wanted, ...view }: Props) {
     const state = useOptions(view);
     const { options, error, note, set } = state;
     const { design } = view.scenario;
     const isCluster = serversOf(design).length === 0;
     const essentials = options.template === PAIR ? OF_PAIR : CLUSTER;
     const first = useful(essentials, options, isCluster).flatMap((field) => [
-        field,
+        ...(field[0] === 'places' && mainPlacesOf(design).length > MOST_PLACES ? [] : [field]),
+        ...(field[0] === 'places' ? nodeQuestions(design) : []),
         ...(field[0] === (isCluster ? 'witness' : 'places') ? placeQuestions(design) : []),
     ]);
     const recording = hasXProtect(options) ? recordingQuestions(design, options) : [];
@@ -234,7 +253,8 @@ export function Form({ cluster, ...view }: Props) {
         ...(field[0] === 'hosts' ? hostQuestions(design) : []),
     ]);
     const own = [...first, ...recording, ...second, ...namedIn(design)].map(([option]) => option);
-    const fields = [...(isCluster ? ['nodes'] : []), 'title', 'windows', ...own];
+    const fields = [...(isCluster ? ['nodes'] : []), ...own];
+    const isShown = !error || fields.includes(error.option) || OWN_ERRORS.test(error.option);
     const entry = (field: Field) => <Entry key={field[0]} {...state} field={field} />;
     const errorAt = (option: string) => (error?.option === option ? error.text : undefined);
     return (
@@ -245,34 +265,22 @@ export function Form({ cluster, ...view }: Props) {
             }}
         >
             <Title {...state} design={design} />
-            <Templates {...view} {...state} />
             {note && (
                 <p class="note" role="status">
                     {note}
                 </p>
             )}
-            {error && !fields.includes(error.option) && <Problem text={error.text} />}
+            {!isShown && <Problem text={error.text} />}
+            {hasXProtect(options) && <RecorderTable {...view} options={state} wanted={wanted} />}
+            {recording.map(entry)}
+            <h2>{hasXProtect(options) ? 'Management Server and SQL Server' : 'Cluster'}</h2>
+            <Templates {...view} {...state} />
             {isCluster && (
                 <Nodes nodes={String(options.nodes)} error={errorAt('nodes')} set={set} />
             )}
             {first.map(entry)}
-            {recording.map(entry)}
-            <Row label="Windows Server" error={errorAt('windows')}>
-                {(attributes) => (
-                    <select
-                        {...attributes}
-                        value={String(options.windows)}
-                        onChange={({ currentTarget: { value } }) => {
-                            set({ windows: value });
-                        }}
-                    >
-                        {VERSIONS.map((version) => (
-                            <option key={version}>{version}</option>
-                        ))}
-                    </select>
-                )}
-            </Row>
-            {design.SqlServer && <SqlVersion {...view} />}
+            <Products {...state} design={design} />
+            <h2>Infrastructure</h2>
             {second.map(entry)}
             <Names {...state} design={design} />
             <Locations {...view} />

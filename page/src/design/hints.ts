@@ -2,8 +2,8 @@
 const HINTS: readonly (readonly [RegExp, string])[] = [
     [
         /To include one, add .* ManagementServer \S+/g,
-        'To include them, use this design, and enter their number under ' +
-            '"Recording servers" on the tab Design.',
+        'To include them, use this design, and enter them under "Recording servers" on the tab ' +
+            'Design.',
     ],
     [
         /Add their place to the design:/g,

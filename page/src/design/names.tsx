@@ -1,18 +1,17 @@
-/** The names of places, hosts and recording servers. */
+/** The names of places, hosts and the nodes of a pair. */
 import { TextField } from '../parts/field';
 import { type Design, listOf, textOf } from '../state/scenario';
-import { pairOf, recordersOf } from './domains';
+import { pairOf } from './domains';
 import { Row } from './fields';
 import type { OptionsState } from './use-options';
 
 export function namedIn(design: Design): readonly (readonly [option: string, name: string])[] {
-    const recorders = recordersOf(design).map(({ Name }) => Name);
     const domains = listOf(design.FaultDomains).map(
         ({ Name }, at) => [`FaultDomains-${at}`, textOf(Name)] as const,
     );
     const computers = listOf(design.Computers)
         .map(({ Name }, at) => [`Computers-${at}`, textOf(Name)] as const)
-        .filter(([, name]) => recorders.includes(name) || pairOf(design).includes(name));
+        .filter(([, name]) => pairOf(design).includes(name));
     return [...domains, ...computers];
 }
 
@@ -21,7 +20,7 @@ export function Names({ design, options, error, set }: OptionsState & { readonly
     return all.length ? (
         <details class="locations">
             <summary>
-                Names of {pairOf(design).length > 0 && 'nodes, '}places, hosts and recording servers
+                Names of {pairOf(design).length > 0 && 'nodes, '}places and hosts
             </summary>
             {all.map(([option, name]) => (
                 <Row

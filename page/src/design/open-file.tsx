@@ -14,6 +14,7 @@ import type { View } from '../view';
 import './open-file.css';
 import { designsAmong, open } from './open';
 import type { Accepted } from './plan';
+import { applyFile, mayBeTable } from './recorders/apply';
 
 /** True while files are dragged over the page. */
 function useDrop(take: (files: Promise<readonly DiskFile[]>) => void): boolean {
@@ -46,7 +47,9 @@ function useDrop(take: (files: Promise<readonly DiskFile[]>) => void): boolean {
     return isOver;
 }
 
-const OPENED = 'The page opens designs, scenarios and covers, and the logs of a real cluster.';
+const OPENED =
+    'The page opens designs, scenarios, covers, a table of recording servers, and the logs of a ' +
+    'real cluster.';
 
 /** Opens the first cover among the files, with its logo and template. Returns the other files. */
 async function withoutCover(files: readonly DiskFile[]): Promise<readonly DiskFile[]> {
@@ -79,6 +82,19 @@ export function OpenFile({ program, scenario, change }: View) {
     const [accepted, setAccepted] = useState<Accepted>();
     const take = async (chosen: readonly DiskFile[]) => {
         setError(chosen.length ? undefined : 'The folder has no files.');
+        const [only] = chosen.length === 1 ? chosen : [];
+        const table =
+            only && mayBeTable(only.data) && (await applyFile(program, scenario, only.data));
+        if (table && 'scenario' in table) {
+            setAccepted(table);
+            change(table.scenario);
+            location.hash = '#design';
+            return;
+        }
+        if (table && table.isTable) {
+            setError(`${only.name}: ${table.error}`);
+            return;
+        }
         const files = await withoutCover(chosen);
         const coverNote = files === chosen ? undefined : 'The cover of the documents was opened.';
         const { designs, hasOthers } = await designsAmong(files);
@@ -121,7 +137,7 @@ export function OpenFile({ program, scenario, change }: View) {
                         type="button"
                         class="button quiet"
                         aria-label="Open file"
-                        title="Open a design, a scenario, a cover or logs. Nothing leaves this PC."
+                        title="Open a table, design, scenario or logs. Nothing leaves this PC."
                         onClick={choose}
                     >
                         <Icon name="open" />
@@ -131,7 +147,7 @@ export function OpenFile({ program, scenario, change }: View) {
             </FilePicker>
             {isOver && (
                 <p class="drop">
-                    Drop a design, a scenario, logs or a folder. Nothing leaves this PC.
+                    Drop a table, design, scenario, logs or a folder. Nothing leaves this PC.
                 </p>
             )}
             {accepted?.note && accepted.scenario === scenario && (

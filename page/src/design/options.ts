@@ -203,8 +203,9 @@ export const TEMPLATES: Readonly<Record<string, Options>> = {
 
 /** The template with these options, on any version of Windows, with or without the guide's lab. */
 export function templateNameOf(options: Options): string | undefined {
-    const { windows = '', template = '' } = options;
-    const same = { windows, template: template === 'xprotect' ? template : 'guide' };
+    const { windows = '', template = '', 'mobile-server': mobile = false } = options;
+    const kind = template === 'xprotect' ? template : 'guide';
+    const same = { windows, template: kind, 'mobile-server': mobile };
     return Object.keys(TEMPLATES).find((name) =>
         isSame(options, { ...GUIDE, ...same, ...TEMPLATES[name] }),
     );

@@ -6,9 +6,10 @@ import type { Files } from '../program/messages';
 import type { Program } from '../program/program';
 import { withoutPlacement } from '../state/placement';
 import { type Design, FIRST, fileOf, isEqual, type Scenario } from '../state/scenario';
+import { noteCause } from '../state/causes';
 import { split, withDetails, withDetailsKept } from './details';
 import { edit } from './edits/edit';
-import { asOwn, isLab, UNNAMED, wishesOf, withoutLab } from './edits/lab';
+import { asOwn, isLab, UNNAMED, wishesOf, withoutGuesses, withoutLab } from './edits/lab';
 import { namesOf, renamed, renamings } from './edits/nodes';
 import { put } from './edits/values';
 import {
@@ -21,6 +22,7 @@ import {
     PAIR_TEMPLATE,
     templateNameOf,
 } from './options';
+import { restored } from './restore';
 
 /** What the program says if it refuses. */
 export interface Refusal {
@@ -110,58 +112,94 @@ async function plainPair(program: Program): Promise<Design> {
     return put(made.design, { Title: UNNAMED, Description: undefined });
 }
 
-/** A pair or the guide's cluster with these options, as the user's own unless `keepsLab`. */
+/** How much of the guide's sample a design keeps: all, its products, or neither. */
+export type Sample = 'lab' | 'products' | 'none';
+
+/** A pair or the guide's cluster with these options. */
 export async function ofOptions(
     program: Program,
     options: Options,
-    keepsLab = false,
+    sample: Sample = 'none',
 ): Promise<Design> {
-    const cluster = keepsLab ? FIRST.design : withoutLab(FIRST.design);
-    const base = options.template === PAIR ? await plainPair(program) : cluster;
+    const cluster = sample === 'lab' ? FIRST.design : withoutLab(FIRST.design);
+    const whole = options.template === PAIR ? await plainPair(program) : cluster;
+    const base = sample === 'none' ? withoutGuesses(whole) : whole;
     return withDetailsKept(base, await edited(program, base, options));
 }
 
-/** Changes the options that are named, if the program accepts their values. */
-export async function changeOptions(
-    program: Program,
-    scenario: Scenario,
-    changed: Options,
-): Promise<Answer> {
-    const [options, details] = split(changed);
-    const own = withDetails(asOwn(scenario), details);
-    if ('error' in own) {
-        return own;
+/** What "Describe your system" begins with: the design of `init --recorders`, before its table. */
+export async function firstOwnScenario(program: Program): Promise<Scenario> {
+    const made = await make(program, { template: 'xprotect', title: UNNAMED });
+    if ('error' in made) {
+        throw new Error(made.error);
     }
-    return Object.keys(options).length
-        ? changeInitOptions(program, own, options)
-        : adopt(program, own, own.design);
+    return { ...FIRST, design: withoutGuesses(made.design) };
 }
 
-async function changeInitOptions(
+/** The scenario with these options, which the program has yet to accept. */
+async function withOptions(
     program: Program,
     scenario: Scenario,
     changed: Options,
-): Promise<Answer> {
+): Promise<Scenario | Refusal> {
+    const [options, details] = split(changed);
+    const own = withDetails(asOwn(scenario), details);
+    if ('error' in own || !Object.keys(options).length) {
+        return own;
+    }
+    const { design: old, ...events } = own;
+    const design = withDetailsKept(old, await edited(program, old, options));
+    const names = renamings(namesOf(old), namesOf(design));
+    const title = own.title.replace(/[\w-]+/g, (word) => names.get(word) ?? word);
+    return { ...own, ...renamed(events, names), title, design };
+}
+
+/** Why `init` refuses these of its options for the design; undefined if it doesn't. */
+async function refusalOf(program: Program, design: Design, changed: Options) {
     // Of one name, `init` makes a single server; the form only changes a cluster.
     if (typeof changed.nodes === 'string' && !changed.nodes.includes(',')) {
         return { error: 'clustersim: --nodes: a failover cluster needs at least two nodes' };
     }
-    const before = optionsOf(scenario.design);
+    const before = optionsOf(design);
     const asked = await make(program, { ...before, ...changed });
-    if ('error' in asked) {
-        // A design of one's own may have other values that `init` refuses.
-        const isUsual = 'design' in (await make(program, before));
-        const alone = isUsual ? asked : await make(program, { ...USUAL, ...changed });
-        if ('error' in alone) {
-            return alone;
-        }
+    if ('design' in asked) {
+        return undefined;
     }
-    const bare = await edited(program, scenario.design, changed);
-    const design = withDetailsKept(scenario.design, bare);
-    const names = renamings(namesOf(scenario.design), namesOf(design));
-    const title = scenario.title.replace(/[\w-]+/g, (word) => names.get(word) ?? word);
-    const { design: old, ...events } = scenario;
-    return adopt(program, { ...scenario, ...renamed(events, names), title }, design);
+    // A design of one's own may have other values that `init` refuses.
+    const isUsual = 'design' in (await make(program, before));
+    const alone = isUsual ? asked : await make(program, { ...USUAL, ...changed });
+    return 'error' in alone ? alone : undefined;
+}
+
+/**
+ * Changes the options that are named, if the program accepts their values. The last is the one that
+ * the user chose. If it returns to its value in a design of the `past`, so does what went with it.
+ */
+export async function changeOptions(
+    program: Program,
+    scenario: Scenario,
+    changed: Options,
+    past: readonly Scenario[],
+): Promise<Answer> {
+    const [options] = split(changed);
+    const hasOptions = Object.keys(options).length > 0;
+    const refusal = hasOptions ? await refusalOf(program, scenario.design, options) : undefined;
+    const next = refusal ?? (await withOptions(program, scenario, changed));
+    if ('error' in next) {
+        return next;
+    }
+    const designs = [...past, scenario].map(({ design }) => design);
+    const earlier = await restored(designs, changed, async (design, again) => {
+        const repeated = await withOptions(program, { ...FIRST, design }, again);
+        return 'error' in repeated ? undefined : repeated.design;
+    });
+    const back = earlier && (await adopt(program, next, earlier));
+    const plain = () => adopt(program, next, { ...next.design });
+    const answer = back && 'scenario' in back ? back : await plain();
+    if ('scenario' in answer) {
+        noteCause(answer.scenario.design, changed);
+    }
+    return answer;
 }
 
 /** Whether the design is a template, apart from what `chooseTemplate` keeps. */
@@ -170,7 +208,7 @@ export async function isTemplate(program: Program, design: Design): Promise<bool
     if (templateNameOf(options) === undefined) {
         return false;
     }
-    const plain = await ofOptions(program, options, isLab(design));
+    const plain = await ofOptions(program, options, isLab(design) ? 'lab' : 'none');
     const wishes = wishesOf(design);
     return isEqual({ ...wishes, ...design }, { ...wishes, ...put(plain, wishes) });
 }

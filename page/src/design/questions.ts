@@ -5,6 +5,7 @@ import {
     controlRoomOf,
     hasMirrorWitness,
     hasShareWitness,
+    nodePlacesOf,
     NOWHERE,
     THIRD,
 } from './edits/whereabouts';
@@ -25,10 +26,17 @@ function witnessQuestion(design: Design, places: Choices, type: string): readonl
         ...(hasShareWitness(design) ? ['the file share witness'] : []),
         ...(hasMirrorWitness(design) ? ["the mirror's witness"] : []),
     ];
-    const label = witnesses.length > 1 ? 'Where are the witnesses?' : 'Where is the witness?';
+    const one = hasShareWitness(design) ? 'the witness' : "the mirror's witness";
+    const label = witnesses.length > 1 ? 'Where are the witnesses?' : `Where is ${one}?`;
     const help = `The place of ${witnesses.join(' and ')} decides ${DECIDED}.`;
     const choices = { [THIRD]: `A third ${type}`, ...places };
     return witnesses.length ? [['witness-in', label, choices, help]] : [];
+}
+
+export function nodeQuestions(design: Design): readonly Field[] {
+    const [first, second] = nodePlacesOf(design);
+    const choices = first && second && { false: first, true: `${first} and ${second}` };
+    return choices ? [['nodes-apart', 'Where are the nodes?', choices]] : [];
 }
 
 export function placeQuestions(design: Design): readonly Field[] {

@@ -40,21 +40,22 @@ function errorOf(text: string, changed: string): OptionError {
 }
 
 /** The options of the design. Those that the program refuses stay until they are corrected. */
-export function useOptions({ program, scenario, change }: View): OptionsState {
+export function useOptions({ program, scenario, past, change }: View): OptionsState {
     const [latest, setDraft] = useState<Draft>();
     const [accepted, setAccepted] = useState<Accepted>();
     const { design } = scenario;
     const draft = latest?.design === design ? latest : undefined;
-    const now = useRef(scenario);
-    now.current = scenario;
+    const now = useRef({ scenario, past });
+    now.current = { scenario, past };
     // What was refused, or is still on its way, is asked for again with the next change.
-    const ask = (action: typeof changeOptions, changed: Options, from = scenario) => {
+    const ask = (action: typeof changeOptions, changed: Options) => {
+        const from = now.current.scenario;
         const next = { design: from.design, changed };
         setDraft(next);
-        action(program, from, changed).then((answer) => {
-            if (now.current !== from) {
+        action(program, from, changed, now.current.past).then((answer) => {
+            if (now.current.scenario !== from) {
                 // Another change came first, such as a target: this one goes on top of it.
-                ask(action, changed, now.current);
+                ask(action, changed);
             } else if ('scenario' in answer) {
                 setDraft(undefined);
                 setAccepted(answer);

@@ -1,6 +1,6 @@
-import { ignoreCancelled } from '../design/plan';
+import { firstOwnScenario, ignoreCancelled } from '../design/plan';
 import { mayReplace } from '../parts/replace';
-import { EXAMPLE_DESIGNS, EXAMPLES } from '../state/library';
+import { EXAMPLE_DESIGNS, EXAMPLES, isExample } from '../state/library';
 import { nameOf, type Scenario } from '../state/scenario';
 import type { View } from '../view';
 import { fitted } from './fit';
@@ -26,8 +26,23 @@ export function Examples({ program, scenario: { design }, change }: Omit<View, '
             change(example);
         }
     };
+    const describe = async () => {
+        if (isExample(design)) {
+            change(await firstOwnScenario(program));
+        }
+        location.hash = '#design';
+    };
     return (
         <>
+            <div class="examples">
+                <button
+                    type="button"
+                    class="button primary"
+                    onClick={() => void describe().catch(ignoreCancelled)}
+                >
+                    Describe your system
+                </button>
+            </div>
             {ROWS.map(([label, introduction, examples]) => (
                 <div key={label} class="examples" role="group" aria-label={label}>
                     <span>{introduction}</span>

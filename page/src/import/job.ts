@@ -94,11 +94,18 @@ export class Job {
         this.#changed();
     }
 
-    async #keep(settings: Settings): Promise<void> {
+    async #keep(settings: Settings, { files: read }: Result): Promise<void> {
         const { files, opened } = this;
-        const isSmall = files.reduce((sum, { data }) => sum + data.size, 0) <= MOST_KEPT_MB * 1e6;
+        // A file that is no log may hold passwords, as a camera report does.
+        const others = read.filter(({ format }) => format === 'other').map(({ name }) => name);
+        const used = files.filter(
+            ({ name }) =>
+                name.endsWith('configuration.json') ||
+                !others.some((other) => `/${name}`.endsWith(`/${other.replace(/^\.\//, '')}`)),
+        );
+        const isSmall = used.reduce((sum, { data }) => sum + data.size, 0) <= MOST_KEPT_MB * 1e6;
         const copies = () =>
-            Promise.all(files.map(async ({ name, data }) => ({ name, data: await copyOf(data) })));
+            Promise.all(used.map(async ({ name, data }) => ({ name, data: await copyOf(data) })));
         const isKept =
             this.#last?.files === files
                 ? this.#last.isKept
@@ -150,7 +157,7 @@ export class Job {
             const shown = this.#known.get(key) ?? (await this.#ask(settings));
             this.#known.set(key, shown);
             this.shown = shown;
-            void this.#keep(settings);
+            void this.#keep(settings, shown.result);
         } catch (error) {
             if (error instanceof Cancelled) {
                 return true;

@@ -21,7 +21,7 @@ export function ReplayView({ replay }: { readonly replay: Replay }) {
                 <p role="status">
                     <strong>{replay.headline}</strong> {replay.sentence} {replay.stepsText}
                 </p>
-                <Table names={['Milestone', 'Logged', 'Simulated', 'Result']} rows={milestones} />
+                <Table names={['Event', 'Logged', 'Simulated', 'Result']} rows={milestones} />
                 <p class="rest">{replay.milestonesText}</p>
                 {readings.length > 1 && (
                     <Table

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
 
 /** The address ends with "#" and the tab, so "Back" returns to the tab before. */
-export function useTab<Name extends string>(names: readonly [Name, ...Name[]]): Name {
-    const find = () => names.find((name) => `#${slug(name)}` === location.hash) ?? names[0];
+export function useTab<Name extends string>(names: readonly Name[], first: Name): Name {
+    const find = () => names.find((name) => `#${slug(name)}` === location.hash) ?? first;
     const [tab, setTab] = useState(find);
     useEffect(() => {
         const follow = () => {

@@ -24,6 +24,7 @@ declare module 'clustersim-program' {
         /** True if it takes a copy of `memory` in place of the file `name`. */
         onSnapshot(name: string, memory: Uint8Array, stack: number): boolean;
         snapshot: { readonly memory: Uint8Array; readonly stack: number } | undefined;
+        memo: Map<string, Uint8Array> | undefined;
         instantiateWasm(
             imports: WebAssembly.Imports,
             done: (instance: WebAssembly.Instance) => void,

@@ -22,6 +22,8 @@ export interface Snapshot {
     readonly stack: number;
 }
 
+export type Memo = Map<string, Uint8Array>;
+
 export interface Command {
     readonly args: readonly string[];
     /** Texts, or the bytes of pictures. */
@@ -33,6 +35,7 @@ export interface Command {
     readonly mounted?: readonly DiskFile[] | undefined;
     /** It goes on from there, and `args` are the options of a report. */
     readonly snapshot?: Snapshot | undefined;
+    readonly memo?: Memo | undefined;
 }
 
 /** What a command leaves behind: `files` has those that it wrote. */
@@ -45,6 +48,8 @@ export interface Output {
     readonly bytes?: Readonly<Record<string, Uint8Array<ArrayBuffer>>>;
     /** By the names of their reports, without the folder. */
     readonly snapshots?: Readonly<Record<string, Snapshot>>;
+    /** What it added to the memo. */
+    readonly memo?: Memo;
 }
 
 export interface Progress {

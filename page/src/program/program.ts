@@ -1,5 +1,6 @@
 /** The simulator in the browser: command lines in, output and files out. */
 import { Lane } from './lane';
+import { addToMemo, memoFor } from './memo';
 import type { Command, Progress } from './messages';
 import { unpack } from './unpack';
 
@@ -30,9 +31,14 @@ export class Program {
      * Runs `clustersim ARGS` in a folder that has only `files`. Rejects with `Cancelled` if a newer
      * command of the same kind starts first, or after `cancel`.
      */
-    run(args: Command['args'], files: Command['files'] = {}, options: Options = {}) {
+    async run(args: Command['args'], files: Command['files'] = {}, options: Options = {}) {
         const { kind = args[0] ?? '', onProgress = () => undefined, mounted, snapshot } = options;
-        return this.#lane(kind).run({ args, files, mounted, snapshot }, onProgress);
+        const command = { args, files, mounted, snapshot, memo: memoFor(args) };
+        const output = await this.#lane(kind).run(command, onProgress);
+        if (output.memo?.size) {
+            addToMemo(output.memo);
+        }
+        return output;
     }
 
     cancel(kind: string): void {

@@ -1,6 +1,6 @@
 /** Runs commands of the program, each in a new instance with its own files in memory. */
 import start from 'clustersim-program';
-import type { Command, FromWorker, Output, Progress, Snapshot, ToWorker } from './messages';
+import type { Command, FromWorker, Memo, Output, Progress, Snapshot, ToWorker } from './messages';
 import { DEFERRED, FOLDER } from './messages';
 import { withMounted } from './mount';
 
@@ -43,6 +43,7 @@ interface Left {
     readonly out: string[];
     readonly err: string[];
     readonly snapshots: Promise<readonly [string, Snapshot]>[];
+    readonly memo: Memo | undefined;
 }
 
 function instantiate(module: WebAssembly.Module, snapshot: Unpacked | undefined, left: Left) {
@@ -50,6 +51,7 @@ function instantiate(module: WebAssembly.Module, snapshot: Unpacked | undefined,
     return new Promise<Awaited<ReturnType<typeof start>>>((resolve, reject) => {
         start({
             snapshot,
+            memo: left.memo,
             print: (line) => left.out.push(line),
             printErr: (line) => left.err.push(line),
             onProgress: (taken, jobs) => {
@@ -85,7 +87,8 @@ function instantiate(module: WebAssembly.Module, snapshot: Unpacked | undefined,
 async function run(module: WebAssembly.Module, command: Command): Promise<Output> {
     const { args, files, mounted } = command;
     const snapshot = command.snapshot && (await unpacked(command.snapshot));
-    const left: Left = { out: [], err: [], snapshots: [] };
+    const left: Left = { out: [], err: [], snapshots: [], memo: command.memo };
+    const known = command.memo?.size ?? 0;
     const program = await instantiate(module, snapshot, left);
     const { FS } = program;
     FS.mkdir(FOLDER);
@@ -121,7 +124,8 @@ async function run(module: WebAssembly.Module, command: Command): Promise<Output
     }
     const { out, err } = left;
     const snapshots = Object.fromEntries(await Promise.all(left.snapshots));
-    return { status, out: lines(out), err: lines(err), files: written, bytes, snapshots };
+    const memo = new Map([...(left.memo ?? [])].slice(known));
+    return { status, out: lines(out), err: lines(err), files: written, bytes, snapshots, memo };
 }
 
 function lines(all: readonly string[]): string {

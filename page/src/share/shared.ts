@@ -38,17 +38,20 @@ function checksum(value: Json): number {
 
 /** Marks a text that is based on the guide's cluster. */
 const EDITED = 1;
-/** The same without the values of the guide's lab, as the form makes a design of one's own. */
+/** The same without the values of the guide's lab. */
 const OWN = 2;
-type Base = typeof EDITED | typeof OWN | undefined;
+/** Also without its products, as the form makes a design of one's own. */
+const PLAIN = 3;
+type Base = typeof EDITED | typeof OWN | typeof PLAIN | undefined;
 
 async function templateOf(program: Program, options: Options, base: Base) {
     const made = await make(program, options);
     if ('error' in made) {
         return undefined;
     }
-    if (base === OWN || (base === EDITED && options.template === PAIR)) {
-        return { ...FIRST, design: await ofOptions(program, options) } as unknown as Json;
+    if (base === OWN || base === PLAIN || (base === EDITED && options.template === PAIR)) {
+        const design = await ofOptions(program, options, base === PLAIN ? 'none' : 'products');
+        return { ...FIRST, design } as unknown as Json;
     }
     const hasSubnetsOnly = options.sites === '2' && options.places === 'none';
     const ofInit = hasSubnetsOnly ? withSubnetsOnly(made.design) : made.design;
@@ -81,10 +84,12 @@ async function encodeOn(program: Program, scenario: Scenario, base: Base): Promi
 
 /** The text behind "#share=". */
 async function encode(program: Program, scenario: Scenario): Promise<string> {
-    const onInit = await encodeOn(program, scenario, undefined);
-    const onGuide = await encodeOn(program, scenario, EDITED);
-    const onOwn = await encodeOn(program, scenario, OWN);
-    return [onGuide, onOwn].reduce((best, one) => (one.length < best.length ? one : best), onInit);
+    let best = await encodeOn(program, scenario, undefined);
+    for (const base of [EDITED, OWN, PLAIN] as const) {
+        const text = await encodeOn(program, scenario, base);
+        best = text.length < best.length ? text : best;
+    }
+    return best;
 }
 
 export interface Shared {

@@ -2,11 +2,15 @@
  * Keeps the state when the page is reloaded or opened again. sessionStorage belongs to one tab and
  * survives a reload; localStorage is for the next visit. Browsers can refuse both.
  */
+import { type Cause, causeOf, noteCause } from './causes';
 import { withChangesMade } from './changes';
 import { begin, type History } from './history';
 import { FIRST, type Scenario } from './scenario';
 
-type Saved = History<Scenario>;
+interface Saved extends History<Scenario> {
+    /** Of all its scenarios, from the first to the last. Earlier versions kept none. */
+    readonly causes?: unknown;
+}
 
 const KEY = 'clustersim-1';
 const FORBIDDEN_KEY = `${KEY}-forbidden`;
@@ -54,24 +58,36 @@ function stored(key: string): readonly unknown[] {
     );
 }
 
+function stepsOf({ past, now, future }: Saved): readonly Scenario[] {
+    return [...past, now, ...future];
+}
+
 export function load(): Saved {
-    const { past, now, future } = stored(KEY).find(isSaved) ?? begin(FIRST);
-    return {
+    const { past, now, future, causes }: Saved = stored(KEY).find(isSaved) ?? begin(FIRST);
+    const history = {
         past: past.map(withChangesMade),
         now: withChangesMade(now),
         future: future.map(withChangesMade),
     };
+    for (const [at, { design }] of stepsOf(history).entries()) {
+        const cause: unknown = Array.isArray(causes) ? causes[at] : undefined;
+        if (isObject(cause)) {
+            noteCause(design, cause as Cause);
+        }
+    }
+    return history;
 }
 
 /** If there is no room for all steps of "Undo", the scenario alone is kept. */
 export function save(value: Saved): void {
+    const causes = stepsOf(value).map(({ design }) => causeOf(design));
     for (const name of STORAGES) {
         const isStored = (one: Saved) =>
             attempt(() => {
                 window[name].setItem(KEY, JSON.stringify(one));
                 return true;
             }) ?? false;
-        if (!isStored(value)) {
+        if (!isStored({ ...value, causes })) {
             isStored(begin(value.now));
         }
     }

@@ -14,12 +14,23 @@ function shares(total: number, weights: readonly number[]): readonly number[] {
     return whole.map((share, at) => share + Number(raised.some((one) => one.at === at)));
 }
 
+function isEven(cameras: readonly number[]): boolean {
+    return Math.max(...cameras) - Math.min(...cameras) <= 1;
+}
+
 /** Evenly, unless the user has given the servers different numbers: these keep their proportion. */
 export function withCameras(design: Design, total: number): Design {
     const before = camerasOf(design);
-    const isEven = Math.max(...before) - Math.min(...before) <= 1;
-    const after = shares(total, isEven ? before.map(() => 1) : before);
+    const after = shares(total, isEven(before) ? before.map(() => 1) : before);
     return mapRecorders(design, (one, at) => put(one, { Cameras: total ? after[at] : undefined }));
+}
+
+/** `after` has other recording servers. A total that was spread evenly is spread again. */
+export function withTotalKept(before: Design, after: Design): Design {
+    const cameras = camerasOf(before);
+    return sum(cameras) > 0 && isEven(cameras)
+        ? withCameras(withCameras(after, 0), sum(cameras))
+        : after;
 }
 
 /** If the recording servers differ, those with a value of their own keep it. */

@@ -2,12 +2,13 @@
 import type { Design } from '../../state/scenario';
 import { hasDisks, type Options, optionsOf } from '../options';
 import { groupsOf, usedAs } from '../standbys';
-import { withCameras, withEdgeStorage } from './cameras';
+import { withCameras, withEdgeStorage, withTotalKept } from './cameras';
 import { hasUsualGroups, withoutGroups, withUsualGroups } from './groups';
 import { withCameraNetwork, withHeartbeat, withSecondSite, withStoragePaths } from './networks';
 import { withNodeNames } from './nodes';
 import { withPairHeartbeat, withPairSql } from './pair';
-import { withHosts, withPlaces, withSharePlaced } from './places';
+import { withPlaceType } from './place-type';
+import { withHosts, withSharePlaced } from './places';
 import { withRecorders } from './recorders';
 import { withHypervisorHa, withMirror, withMonitoring, withSwitches } from './redundancy';
 import { withSql } from './sql';
@@ -27,14 +28,15 @@ const EDITS: Readonly<Record<string, Edit>> = {
     nodes: (design, names) => withNodeNames(design, names.split(',')),
     sql: withSql,
     witness: (design, kind) => withSharePlaced(withWitness(design, kind)),
-    places: (design, type) => withPlaces(design, type === 'none' ? undefined : type),
+    places: (design, type) => withPlaceType(design, type === 'none' ? undefined : type),
     'hypervisor-ha': withHypervisorHa,
     hosts: (design, count) => withHosts(design, Number(count)),
     heartbeat: withHeartbeat,
     storage: ifDisks(withStoragePaths),
     controllers: ifDisks((design, count) => withControllers(design, Number(count))),
     sites: (design, count) => (count === '2' ? withSecondSite(design) : design),
-    'recording-servers': (design, count) => withRecorders(design, 'recorder', Number(count)),
+    'recording-servers': (design, count) =>
+        withTotalKept(design, withRecorders(design, 'recorder', Number(count))),
     'failover-recording-servers': (design, count) =>
         withRecorders(design, 'reserved', Number(count)),
     'hot-standbys': (design, count) => withRecorders(design, 'hot', Number(count)),

@@ -8,6 +8,7 @@ import {
     objectOf,
     type Scenario,
 } from '../../state/scenario';
+import { withMobileServer } from './mobile';
 import { mapTree, put } from './values';
 
 export const UNNAMED = 'XProtect installation';
@@ -74,11 +75,22 @@ export function withoutLab(design: Design): Design {
     return neutral(plain as Design);
 }
 
+/** Without the products, versions and the mobile server of the sample, which nobody entered. */
+export function withoutGuesses(design: Design): Design {
+    const none = undefined;
+    const hasGroup = objectOf(design.SqlServer).AvailabilityGroups !== undefined;
+    const plain = withMobileServer(design, false);
+    return put(plain, {
+        SqlServer: put(design.SqlServer, hasGroup ? {} : { Edition: none, Version: none }),
+        XProtect: put(plain.XProtect, { Product: none, Version: none }),
+    });
+}
+
 /** The scenario as the user's own: its events name the same parts as before. */
 export function asOwn(scenario: Scenario): Scenario {
     const { design, actions } = scenario;
     return isLab(design)
-        ? { ...scenario, design: withoutLab(design), actions: neutral(actions) }
+        ? { ...scenario, design: withoutGuesses(withoutLab(design)), actions: neutral(actions) }
         : scenario;
 }
 

@@ -25,14 +25,15 @@ import { firstUsersOf, ofKind, placeOf, protectedBy } from '../standbys';
 import { mapTree, put, unused } from './values';
 
 /** The members that name a fault domain. */
-export const NAMES_DOMAIN = ['FaultDomain', 'WitnessFaultDomain', 'Parent', 'PreferredSite'];
+export const NAMES_SITE = ['PreferredSite', 'CameraSite'];
+export const NAMES_DOMAIN = ['FaultDomain', 'WitnessFaultDomain', 'Parent', ...NAMES_SITE];
 
 function withDomains(design: Design, domains: readonly JsonObject[]): Design {
     return put(design, { FaultDomains: domains.length ? domains : undefined });
 }
 
 /** What was in one of these domains is then in the one that `instead` names, if any. */
-function withoutDomains(
+export function withoutDomains(
     design: Design,
     removed: readonly JsonObject[],
     instead: (domain: JsonObject) => Json | undefined = () => undefined,

@@ -58,7 +58,7 @@ function withOwnStandby(design: Design, name: string, HotStandby: string | undef
     );
 }
 
-/** A new recording server has the cameras of the last one. */
+/** A new recording server has no cameras yet, and the Edge Storage of the last one. */
 function withOneMore(before: Design, use: Use): Design {
     const design = withNamesFixed(before);
     const all = componentsOf(design);
@@ -70,7 +70,7 @@ function withOneMore(before: Design, use: Use): Design {
     const owner = recorder && nameOf(design, recorder);
     const { Cameras, EdgeStorage } = ofKind(design, kind).at(-1) ?? {};
     const component = put(undefined, {
-        ...{ Component: kind, Name, Computer, Cameras, EdgeStorage },
+        ...{ Component: kind, Name, Computer, Cameras: Cameras && 0, EdgeStorage },
         StandsInFor: use === 'reserved' ? owner : undefined,
         ManagementServer: (all.find((one) => one.Component === kind) ?? all[0])?.ManagementServer,
     });

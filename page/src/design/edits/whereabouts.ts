@@ -13,6 +13,8 @@ import {
     hostsOf,
     mainPlacesOf,
     outermost,
+    pairOf,
+    placesOf,
     recordersOf,
     shareServerOf,
 } from '../domains';
@@ -106,6 +108,40 @@ export function withWitnessesIn(design: Design, index: number, which: Witnesses 
     }
     const Mirror = put(objectOf(next.Storage).Mirror, { WitnessFaultDomain: place });
     return movesMirror ? { ...next, Storage: put(next.Storage, { Mirror }) } : next;
+}
+
+/** The nodes of a cluster or pair, unless they are virtual or their sites have subnets. */
+function movableNodesOf(design: Design): readonly JsonObject[] {
+    const names = pairOf(design);
+    const pair = listOf(design.Computers).filter(({ Name }) => names.includes(textOf(Name)));
+    const nodes = pair.length ? pair : listOf(design.Nodes);
+    const isRouted = listOf(design.Networks).some(({ RoutedTo }) => RoutedTo);
+    return nodes.length < 2 || isRouted || hostsOf(design).length ? [] : nodes;
+}
+
+/** The place of the first node, and another beside it; none if there is no such choice. */
+export function nodePlacesOf(design: Design): readonly string[] {
+    const domains = movableNodesOf(design).map(({ FaultDomain }) => FaultDomain);
+    const first = placesOf(design).find(({ Name }) => Name === domains[0]);
+    const others = placesOf(design).filter((one) => one !== first && one.Parent === first?.Parent);
+    const second = others.find(({ Name }) => domains.includes(Name ?? '')) ?? others[0];
+    return first && second ? [textOf(first.Name), textOf(second.Name)] : [];
+}
+
+export function areNodesApart(design: Design): boolean {
+    return new Set(movableNodesOf(design).map(({ FaultDomain }) => FaultDomain)).size > 1;
+}
+
+export function withNodesApart(design: Design, areApart: boolean): Design {
+    const nodes = movableNodesOf(design);
+    const [first, second] = nodePlacesOf(design);
+    const moved = (one: JsonObject) => {
+        const at = nodes.findIndex(({ Name }) => Name === one.Name);
+        const FaultDomain = areApart && at >= nodes.length / 2 ? second : first;
+        return at < 0 || !first ? one : put(one, { FaultDomain });
+    };
+    const Nodes = design.Nodes && listOf(design.Nodes).map(moved);
+    return put(mapComputers(design, moved), { Nodes });
 }
 
 /** The computers that only run clients. */

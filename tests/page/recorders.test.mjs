@@ -1,0 +1,100 @@
+// From a list of servers to the document, without JSON.
+import assert from 'node:assert/strict';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { look } from '../browser/browser.mjs';
+import { idle } from './commands.mjs';
+import {
+    blockCells, button, cellsOf, changing, click, component, downloaded, drop, enter, headline, newFolder,
+    opening, stateOf, tab,
+} from './page.mjs';
+
+const ROWS = Array.from({ length: 12 }, (_, at) => [`NVR-${at + 1}`, at < 8 ? 'North' : 'South', 31 + 11 * at]);
+const TABLE = [['Recorder', 'Building', 'Cameras'], ...ROWS].map(row => row.join('\t')).join('\n');
+const YEARS = '50';
+const withFewYears = `args => (args.join(' ').match(/^assess .* --(no-)?test-plan /) ? [...args, '--years', '${YEARS}']
+    : args.map((arg, at) => (args[at - 1] === '--years' ? '${YEARS}' : arg)))`;
+
+const field = (page, name) => page.getByRole('textbox', { name, exact: true });
+const camerasOf = async page =>
+    (await stateOf(page)).design.XProtect.Components.flatMap(({ Cameras }) => Cameras ?? []);
+
+async function describe(page, table) {
+    await click(page, 'Describe your system');
+    await changing(page, () => field(page, 'Paste rows from Excel').fill(table));
+}
+
+test('twelve pasted recorders get an architecture and a Word file, as on the command line', () => opening(async page => {
+    const cwd = await newFolder();
+    const told = (...args) => JSON.parse(spawnSync(process.env.CS_PROGRAM,
+        [...args, '--years', YEARS, '--json'], { cwd, encoding: 'utf8', maxBuffer: 1e9 }).stdout);
+    await writeFile(join(cwd, 'servers.tsv'), TABLE);
+    execFileSync(process.env.CS_PROGRAM, ['init', 'design', 'campus.json', '--recorders', 'servers.tsv',
+        '--title', 'Campus', '--target', 'Log in=99.98%'], { cwd, stdio: 'ignore' });
+    const money = ['--budget', 'EUR 20,000', '--price', 'failover-licence=EUR 3,000'];
+
+    await describe(page, TABLE);
+    await page.getByText('The design has 12 recording servers with 1098 cameras').waitFor();
+    await enter(field(page, 'Name of the design'), 'Campus');
+    await tab(page, 'Architecture');
+    await enter(page.getByRole('spinbutton', { name: 'Log in', exact: true }), '99.98');
+    await enter(field(page, 'Budget'), 'EUR 20,000');
+    await enter(field(page, 'Price: failover licence'), 'EUR 3,000');
+    const { blocks, ways } = told('compare', 'campus.json', '--architectures', ...money).architectures;
+    assert.deepEqual(await blockCells(page), cellsOf(blocks));
+
+    const pair = ways.find(({ id }) => id === 'failover-pair');
+    await click(page, `Use this design: ${pair.title}`);
+    await click(page, 'Replace');
+    assert.deepEqual(await camerasOf(page), ROWS.map(row => row[2]));
+    await tab(page, 'Assessment');
+    await writeFile(join(cwd, 'pair.json'), JSON.stringify(pair.design));
+    const { summary } = told('assess', 'pair.json', ...money);
+    assert.equal(await headline(page).textContent(), summary.headline);
+    assert.deepEqual(await blockCells(page), cellsOf(summary.blocks));
+
+    await click(page, 'Documents');
+    const { path } = await downloaded(page, 'Save as Word');
+    const text = execFileSync('python3', ['-c',
+        'import sys, zipfile; sys.stdout.buffer.write(zipfile.ZipFile(sys.argv[1]).read("word/document.xml"))', path],
+    { encoding: 'utf8' }).replace(/<[^>]*>/g, '');
+    assert.match(text, /Campus.*North.*South/s);
+    assert.doesNotMatch(text, /Corporate|MOB1|Room A/);
+}, { held: /^campaign/, edited: withFewYears }));
+
+test('a click on a recorder opens its row, where a wrong number changes nothing', () => opening(async page => {
+    await describe(page, 'Recorder\tRoom\tCameras\nGATES\tNorth\t30\nYARD\tSouth\t50');
+    await component(page, 'YARD').click();
+    assert.ok(await field(page, 'Name of YARD').evaluate(one => one === document.activeElement));
+    await enter(field(page, 'Cameras of YARD'), 'many');
+    await page.getByRole('alert').filter({ hasText: 'YARD, Cameras: found "many"' }).waitFor();
+    assert.deepEqual(await camerasOf(page), [30, 50]);
+    await enter(field(page, 'Cameras of YARD'), '64');
+    assert.deepEqual(await camerasOf(page), [30, 64]);
+    await look(page);
+    await click(page, 'Remove GATES');
+    assert.deepEqual(await camerasOf(page), [64]);
+}));
+
+test('a dropped camera report is counted, and its passwords are kept nowhere', () => opening(async page => {
+    await button(page, 'Describe your system').click();
+    await changing(page, () => drop(page,
+        { 'cameras.csv': 'Name,Channel,Password,RecorderName\nA,0,hunter2,R1\nB,0,hunter2,R1\nC,0,hunter2,R2\n' }));
+    assert.deepEqual(await camerasOf(page), [2, 1]);
+    await idle(page);
+    const kept = await page.evaluate(async () => {
+        const answer = request => new Promise(done => { request.onsuccess = () => done(request.result); });
+        const all = [{ ...sessionStorage }, { ...localStorage }, document.body.innerText];
+        for (const { name } of await indexedDB.databases()) {
+            const base = await answer(indexedDB.open(name));
+            for (const store of base.objectStoreNames) {
+                all.push(await answer(base.transaction(store).objectStore(store).getAll()));
+            }
+        }
+        return JSON.stringify(all, (_, value) => (value instanceof Blob ? 'a file' : value));
+    });
+    assert.match(kept, /R2/);
+    assert.doesNotMatch(kept, /hunter2|a file"/);
+}));
