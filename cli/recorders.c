@@ -41,14 +41,34 @@ int cs_recorders_open(struct cs_arena *arena, struct cs_recorders_job *job, bool
     return is_table == NULL || *is_table ? refuse(job, error.text) : CS_EXIT_USAGE;
 }
 
-static void count(struct cs_recorders_job *job, const struct cs_design *design)
+/* ", 2 rooms (North, South)": a slip in a name shows as one place too many. */
+static const char *places_of(struct cs_arena *arena, const struct cs_design *design,
+                             enum cs_domain_type type, const char *noun)
+{
+    enum { NAMED_MOST = 6 };
+    const char **names = CS_NEW_ARRAY(arena, const char *,
+                                      (size_t)design->infrastructure.n_domains + 1);
+    size_t count = 0;
+    for (int i = 0; i < design->infrastructure.n_domains; i++) {
+        names[count] = design->infrastructure.domains[i].name;
+        count += design->infrastructure.domains[i].type == type;
+    }
+    return count == 0 ? ""
+           : count > NAMED_MOST
+               ? cs_arena_printf(arena, ", %zu %ss", count, noun)
+               : cs_arena_printf(arena, ", %zu %s%s (%s)", count, noun, count == 1 ? "" : "s",
+                                 cs_diag_list(arena, names, count));
+}
+
+static void count(struct cs_arena *arena, struct cs_recorders_job *job,
+                  const struct cs_design *design)
 {
     for (int i = 0; i < design->n_components; i++) {
         job->recorders += design->components[i].type == CS_C_RECORDING_SERVER;
         job->standbys += design->components[i].type == CS_C_FAILOVER_RECORDING_SERVER;
     }
-    job->sites = cs_count_domains(design, CS_DOMAIN_SITE);
-    job->rooms = cs_count_domains(design, CS_DOMAIN_ROOM);
+    job->sites = places_of(arena, design, CS_DOMAIN_SITE, "site");
+    job->rooms = places_of(arena, design, CS_DOMAIN_ROOM, "room");
     job->cameras = design->xprotect.cameras;
 }
 
@@ -93,7 +113,7 @@ int cs_recorders_apply(struct cs_arena *arena, struct cs_recorders_job *job,
     design = wrong != NULL ? NULL
                            : cs_design_read(arena, "", job->json, strlen(job->json), NULL, &diags);
     if (design != NULL) {
-        count(job, design);
+        count(arena, job, design);
         note_uncounted(arena, job, &notes);
     } else if (wrong == NULL) {
         wrong = cs_arena_printf(arena, "the design can't have these servers. %s: %s",
@@ -122,9 +142,7 @@ static char *account_of(struct cs_arena *arena, const struct cs_recorders_job *j
     cs_text_printf(&out, "%d recording server%s", job->recorders, job->recorders == 1 ? "" : "s");
     add_count(&out, " with ", job->cameras, "camera");
     add_count(&out, ", ", job->standbys, "standby");
-    add_count(&out, ", ", job->sites, "site");
-    add_count(&out, ", ", job->rooms, "room");
-    cs_text_puts(&out, ".\n");
+    cs_text_printf(&out, "%s%s.\n", job->sites, job->rooms);
     if (list->n_ignored > 0) {
         cs_text_printf(&out, "Ignored column%s: %s.\n", list->n_ignored == 1 ? "" : "s",
                        cs_diag_list(arena, list->ignored, list->n_ignored));

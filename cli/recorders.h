@@ -8,9 +8,10 @@
 struct cs_recorders_job {
     const char *path;
     struct cs_recorders_order order;
-    const char *json;                               /* the design with these servers */
-    const char *notes;                              /* sentences, a line each */
-    int recorders, standbys, sites, rooms, cameras; /* of that design; 0 cameras: not counted */
+    const char *json;                 /* the design with these servers */
+    const char *notes;                /* sentences, a line each */
+    int recorders, standbys, cameras; /* of that design; 0 cameras: not counted */
+    const char *sites, *rooms;        /* its places, as the end of a sentence */
 };
 
 /* Reads the table at `job->path`. Returns an exit status, after a message. With `is_table` it is

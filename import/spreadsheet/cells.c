@@ -2,7 +2,7 @@
 
 #include "import/text/plain.h"
 
-void cs_cells_add(struct cs_cells *cells, size_t column, const char *text, size_t length)
+void cs_cells_add(struct cs_sheet_cells *cells, size_t column, const char *text, size_t length)
 {
     if (column >= CS_SHEET_COLUMNS) {
         return;
@@ -35,7 +35,7 @@ static const char *tidied(char *text, size_t length)
     return text;
 }
 
-bool cs_cells_finish(struct cs_cells *cells, uint32_t number)
+bool cs_cells_finish(struct cs_sheet_cells *cells, uint32_t number)
 {
     const char *texts[CS_SHEET_COLUMNS];
     const struct cs_sheet_row row = {texts, cells->count, number};

@@ -5,7 +5,7 @@
 #include "import/spreadsheet/spreadsheet.h"
 
 /* Begins zeroed. */
-struct cs_cells {
+struct cs_sheet_cells {
     cs_row_taker *take;
     void *context;
     size_t count;
@@ -14,9 +14,9 @@ struct cs_cells {
 };
 
 /* Adds text, which may be empty, to a cell of the row. */
-void cs_cells_add(struct cs_cells *cells, size_t column, const char *text, size_t length);
+void cs_cells_add(struct cs_sheet_cells *cells, size_t column, const char *text, size_t length);
 
 /* Hands the row over unless it is empty, and begins the next. False: no further row is wanted. */
-bool cs_cells_finish(struct cs_cells *cells, uint32_t number);
+bool cs_cells_finish(struct cs_sheet_cells *cells, uint32_t number);
 
 #endif

@@ -13,13 +13,13 @@ struct cs_spreadsheet {
     const char *bytes;
     size_t length;
     struct cs_workbook *workbook; /* NULL: it is a text */
-    struct cs_cells cells;
+    struct cs_sheet_cells cells;
 };
 
 /* ---- Text ---- */
 
 struct splitting {
-    struct cs_cells *cells;
+    struct cs_sheet_cells *cells;
     char separator;
     size_t column;
     uint32_t line, row;

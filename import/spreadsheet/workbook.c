@@ -48,7 +48,7 @@ struct pass {
     char value[CS_SHEET_CELL_BYTES + 1];
     size_t length;
     /* Of a sheet. */
-    struct cs_cells *cells;
+    struct cs_sheet_cells *cells;
     struct merge *merges;
     size_t n_merges, column;
     uint32_t row;
@@ -335,7 +335,7 @@ static void end_cell(struct pass *pass)
 
 static void fill_merged(struct pass *pass)
 {
-    struct cs_cells *cells = pass->cells;
+    struct cs_sheet_cells *cells = pass->cells;
     for (struct merge *it = pass->merges; it < pass->merges + pass->n_merges; it++) {
         const size_t length = it->column < cells->count ? cells->lengths[it->column] : 0;
         if (pass->row == it->first && it->text == NULL) {
@@ -358,7 +358,7 @@ static void end_in_sheet(struct pass *pass, const char *name)
     }
 }
 
-const char *cs_workbook_read(struct cs_workbook *book, size_t sheet, struct cs_cells *cells)
+const char *cs_workbook_read(struct cs_workbook *book, size_t sheet, struct cs_sheet_cells *cells)
 {
     const char *part = book->sheets[sheet].part;
     struct pass first = {.book = book,

@@ -14,7 +14,8 @@
 
 Test(recorders, the_loss_of_a_room_costs_its_own_cameras)
 {
-    expect(CAMPUS INIT, 0, "3 recording servers with 400 cameras, 1 standby");
+    expect(CAMPUS INIT " 2>&1 | xargs", 0,
+           "3 recording servers with 400 cameras, 1 standby, 2 rooms (North, South).");
     expect("@ run d.json --fault 'FailDomain South' --runs 1 --width 900", 0, "50 of 400 cameras");
 }
 
