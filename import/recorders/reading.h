@@ -5,15 +5,23 @@
 #include "import/recorders/titles.h"
 #include "sim/base/text.h"
 
+/* What a row says besides its server. */
+struct cs_row_extras {
+    bool has_role; /* it says whether the server is a standby */
+    bool is_hot;
+    const char *group, *users; /* the cells of CS_LIST_GROUP and CS_LIST_USERS; may be NULL */
+};
+
 struct cs_list_reading {
     struct cs_arena *arena;
     struct cs_titles titles;
     struct cs_recorder_list *list;
-    bool *has_role;       /* by server: its row says whether it is a standby */
-    const char **groups;  /* by server: its cell of CS_LIST_GROUP */
-    struct cs_text notes; /* for the list */
-    const char *wrong;    /* the first error; NULL */
-    size_t rows, uncounted, skipped;
+    struct cs_row_extras *extras; /* by server */
+    struct cs_text notes;         /* for the list */
+    const char *wrong;            /* the first error; NULL */
+    const char **others;          /* servers of other roles, at most CS_LISTED_MOST */
+    size_t rows, uncounted, skipped, n_others;
+    bool is_below_total;
     int64_t cameras, since_total;
 };
 
@@ -26,6 +34,9 @@ struct cs_listed_server *cs_listed_named(const struct cs_recorder_list *list, co
 
 /* Whether a name or a role says that the server is a standby. */
 bool cs_sounds_like_standby(const char *text);
+
+/* Whether another server has it as its hot standby, or as a group of its own. */
+bool cs_is_named_as_standby(const struct cs_recorder_list *list, const char *name);
 
 /* Finds the standbys among the rows, and checks who protects whom. */
 void cs_list_find_standbys(struct cs_list_reading *reading);

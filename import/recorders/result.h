@@ -23,6 +23,7 @@ enum cs_list_column {
     CS_LIST_CAMERAS = CS_LIST_NAMES,
     CS_LIST_ROLE,
     CS_LIST_GROUP, /* it is read into CS_LIST_PRIMARY */
+    CS_LIST_USERS, /* of a standby: it is read into their CS_LIST_HOT_STANDBY or CS_LIST_PRIMARY */
     /* Of a list of cameras. */
     CS_LIST_CAMERA,
     CS_LIST_ENABLED,

@@ -60,6 +60,14 @@ static const char *cell_of(const struct cs_list_reading *reading, const struct c
     return is_empty ? "" : text;
 }
 
+static bool has_word(const char *text, const char *word)
+{
+    while (*text != '\0' && !cs_caseless_begins(text, word)) {
+        text++;
+    }
+    return *text != '\0';
+}
+
 static bool is_no(const char *text)
 {
     return cs_word_among(text, "no false 0 nein falsch non faux falso ") >= 0;
@@ -127,7 +135,7 @@ static struct cs_listed_server *add_server(struct cs_list_reading *reading,
             return NULL;
         }
         *(column == CS_LIST_GROUP
-              ? &reading->groups[list->count]
+              ? &reading->extras[list->count].group
               : &it->names[column]) = cs_arena_printf(reading->arena, "%s", text);
     }
     list->count++;
@@ -145,7 +153,7 @@ static bool take_camera(struct cs_list_reading *reading, const struct cs_sheet_r
     struct cs_listed_server *it = cs_listed_named(reading->list, name);
     if (it == NULL && (it = add_server(reading, row)) != NULL) {
         it->cameras = 0;
-        reading->has_role[reading->list->count - 1] = true;
+        reading->extras[reading->list->count - 1].has_role = true;
     }
     const bool counts = !is_no(cell_of(reading, row, CS_LIST_ENABLED)) &&
                         (type[0] == '\0' || cs_same_name(type, "Camera"));
@@ -156,10 +164,11 @@ static bool take_camera(struct cs_list_reading *reading, const struct cs_sheet_r
     return it != NULL;
 }
 
-static bool skip(struct cs_list_reading *reading, const struct cs_sheet_row *row, const char *why)
+static bool skip(struct cs_list_reading *reading, const struct cs_sheet_row *row)
 {
     if (++reading->skipped <= NOTED_ROWS) {
-        cs_text_printf(&reading->notes, "Row %u was skipped: %s.\n", (unsigned)row->number, why);
+        cs_text_printf(&reading->notes, "Row %u was skipped: it describes no server.\n",
+                       (unsigned)row->number);
     }
     return true;
 }
@@ -172,6 +181,7 @@ static bool take_total(struct cs_list_reading *reading, const struct cs_sheet_ro
     const int total = count_in(text);
     const bool is_sum = total == reading->cameras || total == reading->since_total;
     reading->since_total = 0;
+    reading->is_below_total = true;
     if (!is_sum && !has_label) {
         return cs_list_refuse(reading, row->number, CS_LIST_RECORDER,
                               "found an empty cell, expected the name of a server");
@@ -191,14 +201,29 @@ static bool has_other_role(const char *role)
                                          "client",     "witness"};
     bool has = false;
     for (size_t i = 0; i < CS_LEN(others); i++) {
-        for (const char *at = role; *at != '\0'; at++) {
-            if (cs_caseless_begins(at, "record")) {
-                return false;
-            }
-            has = has || cs_caseless_begins(at, others[i]);
-        }
+        has = has || has_word(role, others[i]);
     }
-    return has;
+    return has && !has_word(role, "record");
+}
+
+/* Whether the only cell of a row is a heading or a note. "No failover" must not become a standby.
+ */
+static bool is_note(const struct cs_list_reading *reading, const char *text)
+{
+    const char *last = strrchr(text, ' ');
+    if (cs_is_named_as_standby(reading->list, text)) {
+        return false;
+    }
+    if (strchr(text, ':') != NULL) {
+        return true;
+    }
+    if (!cs_sounds_like_standby(text)) {
+        return reading->titles.known > 1 && (last != NULL || reading->is_below_total);
+    }
+    enum { LONGEST = sizeof "Failover recording server 12" };
+    return last == NULL ? strpbrk(text, "0123456789") == NULL && !cs_caseless_begins(text, "fo-")
+                        : count_in(last + 1) == CS_UNCOUNTED || strlen(last + 1) > 2 ||
+                              strlen(text) >= LONGEST;
 }
 
 static bool take_server(struct cs_list_reading *reading, const struct cs_sheet_row *row)
@@ -207,7 +232,10 @@ static bool take_server(struct cs_list_reading *reading, const struct cs_sheet_r
     const char *role = cell_of(reading, row, CS_LIST_ROLE);
     const char *cameras = cell_of(reading, row, CS_LIST_CAMERAS);
     if (has_other_role(role)) {
-        return skip(reading, row, "its role is not recording");
+        if (reading->n_others < CS_LISTED_MOST) {
+            reading->others[reading->n_others++] = cs_arena_printf(reading->arena, "%s", name);
+        }
+        return true;
     }
     const struct cs_listed_server *other = cs_listed_named(reading->list, name);
     if (other != NULL) {
@@ -219,15 +247,20 @@ static bool take_server(struct cs_list_reading *reading, const struct cs_sheet_r
     if (it == NULL) {
         return false;
     }
+    const char *users = cell_of(reading, row, CS_LIST_USERS);
+    const char *users_title = cell_of(reading, &reading->titles.row, CS_LIST_USERS);
+    struct cs_row_extras *extras = &reading->extras[reading->list->count - 1];
     it->is_standby = cs_sounds_like_standby(role) || cs_sounds_like_standby(cameras);
-    reading->has_role[reading->list->count - 1] = it->is_standby ||
-                                                  cs_caseless_begins(role, "record");
+    extras->has_role = it->is_standby || cs_caseless_begins(role, "record");
+    extras->is_hot = has_word(role, "hot") || (users[0] != '\0' && has_word(users_title, "hot"));
+    extras->users = users[0] == '\0' ? NULL : cs_arena_printf(reading->arena, "%s", users);
     it->cameras = count_in(cameras);
     if (it->cameras == CS_UNCOUNTED && cameras[0] != '\0' && !cs_sounds_like_standby(cameras)) {
         return cs_list_refuse(reading, row->number, CS_LIST_CAMERAS,
                               "found \"%s\", expected a whole number from 0 to %d", cameras,
                               CAMERAS_MOST);
     }
+    reading->is_below_total = false;
     reading->cameras += it->cameras > 0 ? it->cameras : 0;
     reading->since_total += it->cameras > 0 ? it->cameras : 0;
     return true;
@@ -255,15 +288,15 @@ static bool take_row(void *context, const struct cs_sheet_row *row)
         return false;
     }
     const bool is_remark = name[0] == '\0' ? !titles->lists_cameras || filled == 1
-                                           : filled == 1 && strchr(name, ' ') != NULL &&
-                                                 titles->known > 1 && !cs_sounds_like_standby(name);
+                           : filled == 1   ? is_note(reading, name)
+                                           : name[strlen(name) - 1] == ':';
     const bool has_cameras = cell_of(reading, row, CS_LIST_CAMERAS)[0] != '\0';
     if (titles->lists_cameras ? has_total && name[0] == '\0'
-                              : has_total || (is_remark && has_cameras)) {
+                              : has_total || (name[0] == '\0' && has_cameras)) {
         return take_total(reading, row, has_total);
     }
     if (is_remark) {
-        return row->cells[end - 1][0] == '-' || skip(reading, row, "it describes no server");
+        return row->cells[end - 1][0] == '-' || skip(reading, row);
     }
     if (end > titles->row.count && reading->list->sheet == NULL) {
         reading->wrong = cs_arena_printf(
@@ -303,7 +336,8 @@ static void describe_columns(struct cs_list_reading *reading)
     }
     list->ignored = ignored;
     list->has[CS_LIST_CAMERAS] |= titles->lists_cameras;
-    list->has[CS_LIST_PRIMARY] |= list->has[CS_LIST_GROUP];
+    list->has[CS_LIST_PRIMARY] |= list->has[CS_LIST_GROUP] || list->has[CS_LIST_USERS];
+    list->has[CS_LIST_HOT_STANDBY] |= list->has[CS_LIST_USERS];
     if (titles->other_sheets != NULL) {
         cs_text_printf(&reading->notes, "Only one sheet was read, not %s.\n", titles->other_sheets);
     }
@@ -313,6 +347,10 @@ static void add_counts(struct cs_list_reading *reading)
 {
     if (reading->skipped > NOTED_ROWS) {
         cs_text_printf(&reading->notes, "In all, %zu rows were skipped.\n", reading->skipped);
+    }
+    for (size_t i = 0; i < reading->n_others; i++) {
+        cs_text_printf(&reading->notes, "%s%s%s", i == 0 ? "Skipped for their role: " : "",
+                       reading->others[i], i + 1 < reading->n_others ? ", " : ".\n");
     }
     if (reading->titles.lists_cameras) {
         cs_text_puts(&reading->notes, "Each row was counted as one camera");
@@ -344,8 +382,8 @@ static void read_rows(struct cs_list_reading *reading, struct cs_spreadsheet *fi
     struct cs_recorder_list *list = reading->list;
     list->servers = CS_NEW_ARRAY(arena, struct cs_listed_server, CS_LISTED_MOST);
     list->sheet = cs_spreadsheet_sheet(file, reading->titles.view);
-    reading->has_role = CS_NEW_ARRAY(arena, bool, CS_LISTED_MOST);
-    reading->groups = CS_NEW_ARRAY(arena, const char *, CS_LISTED_MOST);
+    reading->extras = CS_NEW_ARRAY(arena, struct cs_row_extras, CS_LISTED_MOST);
+    reading->others = CS_NEW_ARRAY(arena, const char *, CS_LISTED_MOST);
     describe_columns(reading);
     const char *wrong = cs_spreadsheet_read(file, reading->titles.view, take_row, reading);
     reading->wrong = reading->wrong != NULL ? reading->wrong : wrong;

@@ -19,32 +19,96 @@ bool cs_sounds_like_standby(const char *text)
             strchr("0123456789-_ ", text[2]) != NULL);
 }
 
-/* Whether another server has it as its hot standby, or as a group of its own. */
-static bool protects(const struct cs_recorder_list *list, const struct cs_listed_server *standby)
+bool cs_is_named_as_standby(const struct cs_recorder_list *list, const char *name)
 {
-    bool does = false;
+    bool is = false;
     for (const struct cs_listed_server *it = list->servers; it < list->servers + list->count;
          it++) {
-        for (int column = CS_LIST_HOT_STANDBY; it != standby && column < CS_LIST_NAMES; column++) {
-            does = does || cs_same_name(it->names[column], standby->names[CS_LIST_RECORDER]);
+        const bool is_other = !cs_same_name(it->names[CS_LIST_RECORDER], name);
+        for (int column = CS_LIST_HOT_STANDBY; is_other && column < CS_LIST_NAMES; column++) {
+            is = is || cs_same_name(it->names[column], name);
         }
     }
-    return does;
+    return is;
 }
 
 static void classify(const struct cs_list_reading *reading, size_t i)
 {
-    const struct cs_recorder_list *list = reading->list;
-    struct cs_listed_server *it = &list->servers[i];
-    const char **group = &it->names[CS_LIST_PRIMARY];
+    const struct cs_row_extras *extras = &reading->extras[i];
+    struct cs_listed_server *it = &reading->list->servers[i];
+    const char *name = it->names[CS_LIST_RECORDER], **group = &it->names[CS_LIST_PRIMARY];
     const bool is_member = reading->cameras > 0 && it->names[CS_LIST_SECONDARY] == NULL &&
-                           (*group != NULL || reading->groups[i] != NULL);
-    if (!reading->has_role[i] && it->cameras <= 0 && it->names[CS_LIST_HOT_STANDBY] == NULL) {
-        it->is_standby = is_member || protects(list, it) ||
-                         cs_sounds_like_standby(it->names[CS_LIST_RECORDER]);
+                           (*group != NULL || extras->group != NULL);
+    if (!extras->has_role && it->cameras <= 0 && it->names[CS_LIST_HOT_STANDBY] == NULL) {
+        it->is_standby = is_member || extras->is_hot || cs_sounds_like_standby(name) ||
+                         cs_is_named_as_standby(reading->list, name) ||
+                         (extras->users != NULL && reading->cameras > 0);
     }
-    if (reading->groups[i] != NULL && (*group == NULL || it->is_standby)) {
-        *group = reading->groups[i];
+    if (extras->group != NULL && (*group == NULL || it->is_standby)) {
+        *group = extras->group;
+    }
+}
+
+/* The recorder whose name begins `*list`, which has commas or the like between names; NULL. */
+static struct cs_listed_server *next_user(const struct cs_list_reading *reading, const char **list)
+{
+    static const char separators[] = ",;/+&";
+    *list += strspn(*list, " ");
+    const size_t whole = strcspn(*list, separators);
+    size_t length = whole;
+    while (length > 0 && (*list)[length - 1] == ' ') {
+        length--;
+    }
+    struct cs_listed_server *it = cs_listed_named(reading->list,
+                                                  cs_arena_text(reading->arena, *list, length));
+    *list += whole + strspn(*list + whole, separators);
+    return it == NULL || it->is_standby ? NULL : it;
+}
+
+/* Cold standbys that name the same recorders are a group, which has the name of the first. */
+static void join_group(struct cs_list_reading *reading, struct cs_listed_server *standby,
+                       struct cs_listed_server *user)
+{
+    const struct cs_listed_server *servers = reading->list->servers;
+    const char **group = &standby->names[CS_LIST_PRIMARY];
+    for (size_t i = 0; *group == NULL; i++) {
+        if (servers[i].is_standby &&
+            cs_same_name(reading->extras[i].users, reading->extras[standby - servers].users)) {
+            *group = servers[i].names[CS_LIST_RECORDER];
+        }
+    }
+    for (int column = CS_LIST_PRIMARY; column <= CS_LIST_SECONDARY; column++) {
+        if (user->names[column] == NULL || cs_same_name(user->names[column], *group)) {
+            user->names[column] = *group;
+            return;
+        }
+    }
+    (void)cs_list_refuse(reading, standby->row, CS_LIST_USERS,
+                         "%s already has two groups of standbys", user->names[CS_LIST_RECORDER]);
+}
+
+static void assign(struct cs_list_reading *reading, struct cs_listed_server *it,
+                   const struct cs_row_extras *extras)
+{
+    const char *name = it->names[CS_LIST_RECORDER];
+    const bool is_for_all = extras->users == NULL ||
+                            cs_word_among(extras->users, "all any allrecorders pool alle ") >= 0;
+    for (const char *list = is_for_all ? "" : extras->users; *list != '\0';) {
+        struct cs_listed_server *user = next_user(reading, &list);
+        if (user == NULL) {
+            (void)cs_list_refuse(reading, it->row, CS_LIST_USERS,
+                                 "found \"%s\", expected names of recording servers, or \"all\"",
+                                 extras->users);
+        } else if (extras->is_hot || cs_same_name(user->names[CS_LIST_HOT_STANDBY], name)) {
+            user->names[CS_LIST_HOT_STANDBY] = name;
+        } else {
+            join_group(reading, it, user);
+        }
+    }
+    if (extras->is_hot && !cs_is_named_as_standby(reading->list, name)) {
+        cs_text_printf(&reading->notes,
+                       "No recording server has %s in the column Hot standby, so it is cold.\n",
+                       name);
     }
 }
 
@@ -98,6 +162,11 @@ void cs_list_find_standbys(struct cs_list_reading *reading)
 {
     for (size_t i = 0; i < reading->list->count; i++) {
         classify(reading, i);
+    }
+    for (size_t i = 0; i < reading->list->count; i++) {
+        if (reading->list->servers[i].is_standby) {
+            assign(reading, &reading->list->servers[i], &reading->extras[i]);
+        }
     }
     for (size_t i = 0; i < reading->list->count; i++) {
         check(reading, &reading->list->servers[i]);

@@ -34,6 +34,8 @@ static const struct {
                          "anzahlkameras kameraanzahl caméras nombredecaméras cámaras "},
     [CS_LIST_ROLE] = {"Role", "role serverrole servertype type kind function rolle typ "},
     [CS_LIST_GROUP] = {"Group", "failovergroup memberof group gruppe "},
+    [CS_LIST_USERS] = {"Standby for", "standbyfor failoverfor hotstandbyfor standsinfor sparefor "
+                                      "backupfor protects "},
     [CS_LIST_CAMERA] = {"Camera", "channel hardwarename hardwareid cameraname cameraid camera "},
     [CS_LIST_ENABLED] = {"Enabled", "enabled "},
     [CS_LIST_DEVICE_TYPE] = {"DeviceType", "devicetype "},

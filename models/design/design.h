@@ -204,6 +204,7 @@ struct cs_sql {
     const char *instance; /* "SQLCLUSTER"; "MSSQLSERVER" when not given */
     const char *version;  /* "2016"; NULL when not given */
     enum cs_edition edition;
+    bool has_edition; /* otherwise it is assumed */
     int64_t port;
     /* Only the reader and models/sql/ use these two: others ask models/sql/hosting.h. */
     int resource; /* of type SQL Server: a failover cluster instance; CS_NONE */

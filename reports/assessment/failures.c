@@ -5,8 +5,8 @@
 #include "reports/assessment/layout.h"
 #include "reports/weak_points/summary.h"
 
-/* Failures of one kind, or of one part, with the same outcome for the most important service whose
- * target they miss. */
+/* Failures of one kind, or of one part, with the same outcome for a service whose target they
+ * miss. */
 struct miss {
     const struct cs_weak_failure *failure;
     const struct cs_weak_outage *outage;
@@ -33,13 +33,26 @@ static const struct cs_weak_failure *find_failure(const struct cs_weak_points *p
     return NULL;
 }
 
-/* Of this service or, with NULL, the first that misses its target. */
 static const struct cs_weak_outage *find_outage(const struct cs_weak_failure *failure,
                                                 const char *service)
 {
     for (size_t i = 0; i < failure->n_outages; i++) {
         const struct cs_weak_outage *outage = &failure->outages[i];
-        if (service == NULL ? outage->missed : strcmp(outage->service->id, service) == 0) {
+        if (strcmp(outage->service->id, service) == 0) {
+            return outage;
+        }
+    }
+    return NULL;
+}
+
+/* The first outage that misses the target of this service, on any server; NULL. */
+static const struct cs_weak_outage *find_missed(const struct cs_weak_failure *failure,
+                                                const char *service)
+{
+    for (size_t i = 0; failure != NULL && cs_weak_is_judged(failure) && i < failure->n_outages;
+         i++) {
+        const struct cs_weak_outage *outage = &failure->outages[i];
+        if (outage->missed && cs_is_same_service_family(outage->service->id, service)) {
             return outage;
         }
     }
@@ -75,15 +88,11 @@ static bool is_alike(const struct miss *a, const struct miss *b)
                      strncmp(a->failure->name, b->failure->name, verb) == 0);
 }
 
-static void add_miss(struct misses *misses, const struct cs_weak_failure *failure)
+static void add_miss(struct misses *misses, const struct cs_weak_failure *failure,
+                     const struct cs_weak_outage *outage)
 {
-    struct miss miss = {.failure = failure,
-                        .outage = find_outage(failure, NULL),
-                        .count = failure->stands_for,
-                        .order = misses->count};
-    if (miss.outage == NULL) {
-        return;
-    }
+    struct miss miss = {
+        .failure = failure, .outage = outage, .count = failure->stands_for, .order = misses->count};
     describe(misses, &miss, CS_BEFORE);
     describe(misses, &miss, CS_AFTER);
     for (size_t i = 0; i < misses->count; i++) {
@@ -111,6 +120,34 @@ static int by_gravity(const void *a, const void *b)
     return one->order < other->order ? -1 : one->order > other->order;
 }
 
+/* Leaves out what is also missed in `listed`, which may be NULL. */
+static void add_misses(struct misses *misses, const struct cs_weak_points *points,
+                       const struct cs_weak_points *listed)
+{
+    for (size_t f = 0; f < points->n_failures; f++) {
+        const struct cs_weak_failure *failure = &points->failures[f];
+        const struct cs_weak_failure *other = listed == NULL || !failure->missed
+                                                  ? NULL
+                                                  : find_failure(listed, failure->name);
+        for (size_t i = 0; failure->missed && i < failure->n_outages; i++) {
+            const struct cs_weak_outage *outage = &failure->outages[i];
+            if (find_missed(failure, outage->service->id) == outage &&
+                find_missed(other, outage->service->id) == NULL) {
+                add_miss(misses, failure, outage);
+            }
+        }
+    }
+}
+
+static size_t count_missed(const struct cs_weak_points *points)
+{
+    size_t count = 0;
+    for (size_t f = 0; f < points->n_failures; f++) {
+        count += points->failures[f].missed ? points->failures[f].n_outages : 0;
+    }
+    return count;
+}
+
 static struct misses find_misses(const struct cs_assessment_layout *layout)
 {
     const struct cs_weak_points *before = layout->summary->designs[CS_BEFORE]->points;
@@ -119,22 +156,10 @@ static struct misses find_misses(const struct cs_assessment_layout *layout)
     struct misses misses = {
         layout,
         {arena, layout->document->cover->language},
-        CS_NEW_ARRAY(arena, struct miss, before->n_failures + after->n_failures + 1),
+        CS_NEW_ARRAY(arena, struct miss, count_missed(before) + count_missed(after) + 1),
         0};
-    for (size_t i = 0; i < after->n_failures; i++) {
-        if (after->failures[i].missed && cs_weak_is_judged(&after->failures[i])) {
-            add_miss(&misses, &after->failures[i]);
-        }
-    }
-    for (size_t i = 0; i < before->n_failures; i++) {
-        const struct cs_weak_failure *failure = &before->failures[i];
-        if (failure->missed && cs_weak_is_judged(failure)) {
-            const struct cs_weak_failure *later = find_failure(after, failure->name);
-            if (later == NULL || !later->missed || !cs_weak_is_judged(later)) {
-                add_miss(&misses, failure);
-            }
-        }
-    }
+    add_misses(&misses, after, NULL);
+    add_misses(&misses, before, after);
     qsort(misses.list, misses.count, sizeof *misses.list, by_gravity);
     return misses;
 }

@@ -15,6 +15,16 @@ static const char *set_text(const struct cs_story *story, const char *subject, c
     return set == NULL ? NULL : set->to;
 }
 
+const char *cs_edition_text(const struct cs_document *document, const char *instance)
+{
+    const struct cs_record *set = cs_story_set(document->report->story, instance, "Edition", 0);
+    return set == NULL || set->to == NULL ? ""
+           : cs_same_text(set->rule, "assumed")
+               ? CS_FILLED(document->arena, document->report->story->language,
+                           CS_T_LEAD_ASSUMED_VALUE, {"value", set->to})
+               : set->to;
+}
+
 static const char *kept(const struct cs_document *document, struct cs_text *text)
 {
     const char *result = cs_arena_text(document->arena, text->bytes == NULL ? "" : text->bytes,
@@ -88,7 +98,7 @@ static const char *instances_of(const struct cs_document *document)
             continue;
         }
         const char *const words[] = {set_text(story, told->id, "Version"),
-                                     set_text(story, told->id, "Edition")};
+                                     cs_edition_text(document, told->id)};
         cs_text_puts(&text, text.length == 0 ? "" : "; ");
         for (size_t j = 0; j < CS_LEN(words); j++) {
             cs_text_printf(&text, "%s%s", words[j] == NULL ? "" : words[j],

@@ -120,9 +120,10 @@ static const char *database_text(const struct cs_document *document)
     for (size_t i = 0; i < story->n_told; i++) {
         const char *id = story->told[i].id;
         if (cs_is_part(id, CS_PT_INSTANCE)) {
-            const char *version = cs_arena_printf(document->arena, "%s %s",
-                                                  set_text(story, id, "Version"),
-                                                  set_text(story, id, "Edition"));
+            const char *release = set_text(story, id, "Version");
+            const char *version = cs_arena_printf(document->arena, "%s%s%s", release,
+                                                  release[0] == '\0' ? "" : " ",
+                                                  cs_edition_text(document, id));
             return FILLED(document, CS_T_LEAD_DATABASES, {"version", version},
                           {"count", cs_doc_number(document, databases)});
         }

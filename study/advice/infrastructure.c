@@ -335,7 +335,8 @@ bool cs_propose_route(const struct cs_evidence *e, int place, struct cs_candidat
         for (int other = one + 1; has_links && other < all->n_domains; other++) {
             if (all->domains[other].type == type && is_cut(e, one, other) && place-- == 0) {
                 add_route(e, one, other, c);
-                return cs_link_routes(design, one, other) == 1;
+                return cs_link_routes(design, one, other) == 1 &&
+                       !(cs_is_in_branch(design, one) && cs_is_in_branch(design, other));
             }
         }
     }

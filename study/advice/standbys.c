@@ -350,8 +350,9 @@ bool cs_propose_standbys(const struct cs_evidence *e, int place, struct cs_candi
                        ? CS_T_ADVICE_FURTHER_STANDBY
                        : CS_T_ADVICE_SHARED_STANDBY;
     }
-    if (cs_count_domains(design, CS_DOMAIN_SITE) > 1 && !design->xprotect.places_cameras) {
-        c->drawback = CS_T_ADVICE_STANDBY_SITES_BUT;
+    if (cs_count_domains(design, CS_DOMAIN_SITE) > 1) {
+        c->drawback = design->xprotect.places_cameras ? CS_T_ADVICE_STANDBY_FAR_BUT
+                                                      : CS_T_ADVICE_STANDBY_SITES_BUT;
     }
     c->purchases = size;
     c->words.value = c->detail = cs_arena_printf(e->arena, "%d", size);

@@ -49,6 +49,8 @@ Test(recorders, ignored_cells_reach_no_file_and_no_message)
 Test(recorders, a_table_states_no_editions)
 {
     expect(CAMPUS INIT " >o 2>&1; grep -q 'Enterprise\\|Corporate' d.json", 1, "");
+    expect("@ run d.json --fault 'PowerLoss N1' --runs 1 --report r.md >o; cat r.md", 0,
+           "Standard (assumed), 3 databases");
 }
 
 Test(recorders, a_head_office_with_forty_shops_keeps_its_servers_at_home)
@@ -58,6 +60,15 @@ Test(recorders, a_head_office_with_forty_shops_keeps_its_servers_at_home)
     expect("@ assess d.json --years 20 --save e.json >o; jq -c '[.Nodes[], .Computers[] | "
            "select(.FaultDomain // \"\" | test(\"Shop\"))] | {inShops: length}' e.json",
            0, "{\"inShops\":40}");
+}
+
+Test(recorders, a_failure_has_a_row_for_each_target_that_it_misses)
+{
+    expect(CAMPUS INIT
+           " --target 'Log in=room 5m' --target 'Recording=room 5m' >o 2>&1; "
+           "@ assess d.json --years 20 --report r.md >o; "
+           "grep -c '^| Room failure (North) *| \\(Log in\\|Recording[^|]*\\) *| *5' r.md",
+           0, "2\n");
 }
 
 Test(recorders, a_currency_is_the_same_by_its_symbol)

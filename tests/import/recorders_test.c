@@ -170,6 +170,12 @@ static size_t random_table(struct cs_stream *random, const int *at, struct grid 
         grid->cells[grid->rows][at[RECORDER]] = cs_stream_below(random, 2) ? "Total" : NULL;
         grid->cells[grid->rows][at[CAMERAS]] = cs_arena_printf(arena, "%d", total);
     }
+    if (cs_stream_below(random, 2) == 0) {
+        static const char *const notes[] = {"No failover", "Note: FO servers are cold standbys",
+                                            "Standbys", "Spare parts ordered in 2027", "Legend:"};
+        grid->cells[++grid->rows][at[cs_stream_below(random, 2) ? RECORDER : REMARK]] = PICK(random,
+                                                                                             notes);
+    }
     grid->rows++;
     return count;
 }
@@ -222,6 +228,21 @@ Test(recorder_tables, standbys_have_rows)
     for (size_t i = 0; i < list->count; i++) {
         cr_expect_eq(list->servers[i].is_standby, expected[i], "row %zu", i + 2);
     }
+}
+
+Test(recorder_tables, a_standby_names_its_recorders)
+{
+    const struct cs_recorder_list *list = read_text(
+        "Server;Role;Failover for\nA;Recording\nB;Recording\nC;Recording\nH;Hot standby;a\n"
+        "S;Failover;B, C\nX;Hot standby\nM;Management\n");
+    cr_assert_eq(list->count, 6);
+    cr_expect_str_eq(list->servers[0].names[CS_LIST_HOT_STANDBY], "H");
+    cr_expect_str_eq(list->servers[1].names[CS_LIST_PRIMARY], "S");
+    cr_expect_str_eq(list->servers[2].names[CS_LIST_PRIMARY], "S");
+    cr_expect_str_eq(list->servers[4].names[CS_LIST_PRIMARY], "S");
+    cr_expect(strstr(list->notes, "has X in the column Hot standby, so it is cold") != NULL);
+    expect_error("Server;Role;Failover for\nA;Recording\nS;Failover;B\n",
+                 "row 3, column C (Failover for): found \"B\"");
 }
 
 Test(recorder_tables, a_camera_report_is_counted)

@@ -2,9 +2,11 @@
 import { useId, useState } from 'preact/hooks';
 import { countsCameras } from '../design/cameras';
 import { Choice, Problem } from '../design/fields';
+import { limitsOf } from '../design/limits';
 import { type Limit, Targets } from '../design/targets';
 import { useCluster } from '../failures/use-results';
 import { TextField } from '../parts/field';
+import { type Design, objectOf } from '../state/scenario';
 import type { View } from '../view';
 import type { Catalogue, Upgrade } from './result';
 import { amountOf, BUDGET, usePrices, type useUpgrades } from './use-upgrades';
@@ -15,9 +17,21 @@ const LIMITS = {
     DataLoss: 'Data loss',
 };
 
+/** One that the design has targets for. */
+function firstLimitOf(design: Design): Limit {
+    const members = Object.keys(objectOf(design.Targets)).flatMap((service) =>
+        Object.keys(limitsOf(design, service)),
+    );
+    return members.length === 0 || members.includes('Availability')
+        ? 'Availability'
+        : members.every((one) => one.startsWith('DataLoss'))
+          ? 'DataLoss'
+          : 'LongestOutage';
+}
+
 function WantedTargets(view: View) {
     const { cluster } = useCluster(view.program, view.scenario.design);
-    const [limit, setLimit] = useState<Limit>('Availability');
+    const [limit, setLimit] = useState(() => firstLimitOf(view.scenario.design));
     return (
         <div>
             <Choice

@@ -14,6 +14,9 @@ export function placesOf(design: Design): readonly JsonObject[] {
     return listOf(design.FaultDomains).filter(({ Type }) => Type !== HOST);
 }
 
+/** A design with more has them from a table, such as one of shops. */
+export const MOST_MAIN_PLACES = 3;
+
 /** The names of the outermost places. The first two have the servers, the third the witnesses. */
 export function mainPlacesOf(design: Design): readonly string[] {
     return placesOf(design).flatMap(({ Name, Parent }) => (Parent ? [] : [textOf(Name)]));

@@ -3,7 +3,7 @@ import { NumberField, TextField } from '../parts/field';
 import type { Cluster } from '../program/cluster';
 import type { Design } from '../state/scenario';
 import type { View } from '../view';
-import { mainPlacesOf, serversOf } from './domains';
+import { mainPlacesOf, MOST_MAIN_PLACES, serversOf } from './domains';
 import { isLab } from './edits/lab';
 import { Choice, type Choices, List, Problem, Row } from './fields';
 import { Locations } from './locations';
@@ -23,8 +23,6 @@ const EDITIONS = ['Enterprise', 'Standard', 'Express', ''];
 const PRODUCTS = ['Corporate', 'Expert', 'Professional+', 'Express+'];
 /** More are chosen from a list. */
 const MOST_CHOICES = 4;
-/** A design with more places has them from a table, which the choice of two doesn't describe. */
-const MOST_PLACES = 3;
 
 const CLUSTER: readonly Field[] = [
     ['places', 'Places', { none: 'One', Rack: '2 racks', Room: '2 rooms', Site: '2 sites' }],
@@ -243,7 +241,7 @@ export function Form({ cluster, wanted, ...view }: Props) {
     const isCluster = serversOf(design).length === 0;
     const essentials = options.template === PAIR ? OF_PAIR : CLUSTER;
     const first = useful(essentials, options, isCluster).flatMap((field) => [
-        ...(field[0] === 'places' && mainPlacesOf(design).length > MOST_PLACES ? [] : [field]),
+        ...(field[0] === 'places' && mainPlacesOf(design).length > MOST_MAIN_PLACES ? [] : [field]),
         ...(field[0] === 'places' ? nodeQuestions(design) : []),
         ...(field[0] === (isCluster ? 'witness' : 'places') ? placeQuestions(design) : []),
     ]);

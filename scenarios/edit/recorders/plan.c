@@ -218,6 +218,8 @@ static void fill_group(struct cs_recorders_plan *plan, const char *group,
 static void keep_standbys(struct cs_recorders_plan *plan)
 {
     const struct cs_design *design = plan->edit->from;
+    const char **kept = CS_NEW_ARRAY(plan->edit->arena, const char *, (size_t)design->n_components);
+    size_t count = 0;
     for (int c = 0; c < design->n_components; c++) {
         const struct cs_component *it = &design->components[c];
         if (!cs_is_listable(design, c) || it->type == CS_C_RECORDING_SERVER || is_sample(plan, c) ||
@@ -226,9 +228,10 @@ static void keep_standbys(struct cs_recorders_plan *plan)
         }
         if (it->stands_in_for == CS_NONE ||
             cs_planned_named(plan, computer_of(design, it->stands_in_for)) != NULL) {
-            (void)add_standby(plan, computer_of(design, c), NULL);
+            kept[count++] = add_standby(plan, computer_of(design, c), NULL)->given;
         }
     }
+    cs_plan_note(plan, "The table has no standbys, so those of the design were kept", kept, count);
 }
 
 void cs_plan_servers(struct cs_recorders_plan *plan)

@@ -440,6 +440,7 @@ static void read_edition(struct cs_reader *reader, const cJSON *item, struct cs_
     }
     const cJSON *edition = cs_json_member(item, "Edition");
     size_t choice = 0;
+    sql->has_edition = edition != NULL;
     if (edition != NULL &&
         cs_read_choice(reader, edition, "an edition of SQL Server", names, CS_EDITIONS, &choice)) {
         sql->edition = (enum cs_edition)choice;

@@ -14,6 +14,7 @@ import {
     HOST,
     hostsOf,
     mainPlacesOf,
+    MOST_MAIN_PLACES,
     outermost,
     pairOf,
     placesOf,
@@ -69,6 +70,9 @@ function placeOfRecorder(design: Design, component: JsonObject): string | undefi
     const own = protectedBy(design, component);
     const users = own ? [own] : firstUsersOf(design, component);
     const taken = new Set(users.map((one) => placeOf(design, one) ?? inTurn(one)));
+    if (mainPlacesOf(design).length > MOST_MAIN_PLACES) {
+        return own ? placeOf(design, own) : a; // the others are branches
+    }
     return taken.size === 1 ? (taken.has(a) ? b : a) : inTurn(component);
 }
 
