@@ -210,8 +210,7 @@ static bool finish_present(struct finding *f, const struct cs_confirmed *answer)
     const struct cs_effort effort = {CS_BY_YEARS, true, false, 0};
     const struct cs_evaluation *evaluation = answer->evaluation;
     if (f->wants_all && edition.count > 0) {
-        evaluation = cs_evaluate(f->arena, own->evaluator, source, changes, effort,
-                                 &own->evaluator->plan.workers);
+        evaluation = cs_evaluate(f->arena, own->evaluator, source, changes, effort, &own->workers);
     }
     if (evaluation != NULL) {
         it->search = f->ways->own;

@@ -28,8 +28,8 @@ const CHANGED = {
     rate: { ...DESIGN, Failures: { ServerHardware: { Every: 'exponential(1y)' } } },
 };
 
-test('a changed design gets the answer that it gets without a memo', async () => {
-    const args = ['assess', 'd.json', '--json', '--no-test-plan', '--years', '50'];
+async function check(command, option) {
+    const args = [command, 'd.json', '--json', option, '--years', '50'];
     const memo = new Map();
     await compiled(args, DESIGN, memo);
     const first = memo.size;
@@ -39,4 +39,7 @@ test('a changed design gets the answer that it gets without a memo', async () =>
         assert.deepEqual(await compiled(args, design, memo), await compiled(args, design, undefined), name);
         assert.ok(name !== 'price' || memo.size - known < first / 2, `${memo.size - known} of ${first} again`);
     }
-});
+}
+
+test('a changed design gets the assessment that it gets without a memo', () => check('assess', '--no-test-plan'));
+test('and the same architectures', () => check('compare', '--architectures'));
