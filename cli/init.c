@@ -24,8 +24,12 @@ static const char *given_for(const struct cs_args *args, const char *option)
     for (size_t i = 1; i < count; i++) {
         given = cs_arena_printf(args->arena, "%s;%s", given, values[i]);
     }
-    const bool has_table = strcmp(option, "template") == 0 && cs_args_has(args, "recorders");
-    return given == NULL && has_table ? "xprotect" : given;
+    if (given != NULL || !cs_args_has(args, "recorders")) {
+        return given;
+    }
+    return strcmp(option, "template") == 0 ? "xprotect"
+           : strcmp(option, "title") == 0  ? "XProtect installation"
+                                           : NULL;
 }
 
 /* Whether the option describes a test, not the cluster. */
@@ -162,7 +166,7 @@ static int read_table(const struct cs_args *args, const struct cs_first *first,
 static int apply_table(const struct cs_args *args, const struct cs_first *first,
                        struct cs_recorders_job *table, struct cs_text *design)
 {
-    struct cs_change unknown[4] = {{"XProtect.Product", "null"}, {"XProtect.Version", "null"}};
+    struct cs_change unknown[5] = {{"XProtect.Product", "null"}, {"XProtect.Version", "null"}};
     size_t count = first->roles == CS_FIRST_XPROTECT ? 2 : 0;
     if (count > 0 && first->database != CS_FIRST_REPLICATED) { /* a group depends on both */
         unknown[count++] = (struct cs_change){"SqlServer.Edition", "null"};
@@ -171,6 +175,13 @@ static int apply_table(const struct cs_args *args, const struct cs_first *first,
     }
     const struct cs_source *source = cs_source_of_bytes(args->arena, "", CS_SOURCE_DESIGN,
                                                         design->bytes, design->length, NULL);
+    const struct cs_design *draft = cs_source_design(args->arena, source, CS_NO_CHANGES, NULL);
+    if (!draft->lacks_cluster && !cs_args_has(args, "windows")) {
+        unknown[count++] = (struct cs_change){
+            "Cluster.WindowsServer",
+            cs_arena_printf(args->arena, "{\"value\":\"%s\",\"provenance\":\"assumed\"}",
+                            cs_windows_name(draft->windows))};
+    }
     const int status = cs_recorders_apply(args->arena, table, source,
                                           (struct cs_changes){unknown, count});
     design->length = 0;

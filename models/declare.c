@@ -165,8 +165,8 @@ static void set_cluster(struct cs_world *w)
 {
     const struct cs_design *design = w->design;
     const char *cluster = w->names.cluster;
-    cs_set_text(w, cluster, "WindowsServer", cs_windows_name(design->windows), CS_PROV_GIVEN,
-                design->file);
+    cs_set_text(w, cluster, "WindowsServer", cs_windows_name(design->windows),
+                design->assumes_windows ? CS_PROV_ASSUMED : CS_PROV_GIVEN, design->file);
     cs_set_text(w, cluster, "QuorumType", cs_quorum_type_name(design->quorum_type), CS_PROV_GIVEN,
                 design->file);
     cs_set_value(w, cluster, "NodeCount", design->n_nodes, CS_PROV_DERIVED, design->file);

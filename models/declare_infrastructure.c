@@ -71,7 +71,8 @@ static void set_hypervisor(struct cs_world *w)
     const struct cs_design *design = w->design;
     const struct cs_hypervisor *it = &design->infrastructure.hypervisor;
     const char *name = w->names.hypervisor;
-    set_given(w, name, "Product", cs_hypervisor_name(it->product));
+    cs_set_text(w, name, "Product", cs_hypervisor_name(it->product),
+                it->has_product ? CS_PROV_GIVEN : CS_PROV_ASSUMED, design->file);
     cs_set_unusual(w, name, "HighAvailability", it->restarts, false, design->file);
     set_given(w, name, "Datastore", it->shared_datastore ? "Shared" : "Local");
     if (it->restarts) {

@@ -9,7 +9,7 @@
 struct cs_row_extras {
     bool has_role; /* it says whether the server is a standby */
     bool is_hot;
-    const char *group, *users; /* the cells of CS_LIST_GROUP and CS_LIST_USERS; may be NULL */
+    const char *group, *standby, *users; /* the cells of these columns; may be NULL */
 };
 
 struct cs_list_reading {
@@ -34,6 +34,9 @@ struct cs_listed_server *cs_listed_named(const struct cs_recorder_list *list, co
 
 /* Whether a name or a role says that the server is a standby. */
 bool cs_sounds_like_standby(const char *text);
+
+/* Whether it is like "FO1", "HQ-FO" or "Spare 2", and not like "planned" or "No failover". */
+bool cs_is_like_server(const char *text);
 
 /* Whether another server has it as its hot standby, or as a group of its own. */
 bool cs_is_named_as_standby(const struct cs_recorder_list *list, const char *name);

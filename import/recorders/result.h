@@ -22,7 +22,8 @@ enum cs_list_column {
     CS_LIST_NAMES, /* those before it hold names */
     CS_LIST_CAMERAS = CS_LIST_NAMES,
     CS_LIST_ROLE,
-    CS_LIST_GROUP, /* it is read into CS_LIST_PRIMARY */
+    CS_LIST_GROUP,   /* it is read into CS_LIST_PRIMARY */
+    CS_LIST_STANDBY, /* cold unless its row says hot; it is read as CS_LIST_USERS is */
     CS_LIST_USERS, /* of a standby: it is read into their CS_LIST_HOT_STANDBY or CS_LIST_PRIMARY */
     /* Of a list of cameras. */
     CS_LIST_CAMERA,
@@ -42,6 +43,7 @@ struct cs_recorder_list {
     struct cs_listed_server *servers;
     size_t count;
     bool has[CS_LIST_COLUMNS];  /* the table says so for each server, if only by an empty cell */
+    bool names_standbys;        /* a group without members has the name of its only standby */
     const char *sheet;          /* of a workbook */
     const char *const *ignored; /* titles */
     size_t n_ignored;

@@ -70,7 +70,10 @@ static bool has_word(const char *text, const char *word)
 
 static bool is_no(const char *text)
 {
-    return cs_word_among(text, "no false 0 nein falsch non faux falso ") >= 0;
+    return cs_word_among(text, "no false 0 nein falsch non faux falso na kein keiner ohne aucun "
+                               "nofailover nostandby notrequired notneeded tbd tbc todo planned "
+                               "geplant open offen ") >= 0 ||
+           strcmp(text, "?") == 0;
 }
 
 /* "1200", "1,200", "1.200", "1 200" or "64.0"; CS_UNCOUNTED for anything else. */
@@ -121,9 +124,9 @@ static struct cs_listed_server *add_server(struct cs_list_reading *reading,
     }
     struct cs_listed_server *it = &list->servers[list->count];
     *it = (struct cs_listed_server){.cameras = CS_UNCOUNTED, .row = row->number};
-    for (enum cs_list_column column = 0; column <= CS_LIST_GROUP; column++) {
+    for (enum cs_list_column column = 0; column <= CS_LIST_STANDBY; column++) {
         const char *text = cell_of(reading, row, column);
-        const bool is_name = column < CS_LIST_NAMES || column == CS_LIST_GROUP;
+        const bool is_name = column < CS_LIST_NAMES || column >= CS_LIST_GROUP;
         const size_t most = column == CS_LIST_AREA ? 2 * CS_LISTED_NAME_BYTES
                                                    : CS_LISTED_NAME_BYTES;
         if (!is_name || text[0] == '\0' || (column >= CS_LIST_HOT_STANDBY && is_no(text))) {
@@ -134,9 +137,11 @@ static struct cs_listed_server *add_server(struct cs_list_reading *reading,
                                  "expected a name of at most %d bytes", (int)most);
             return NULL;
         }
-        *(column == CS_LIST_GROUP
-              ? &reading->extras[list->count].group
-              : &it->names[column]) = cs_arena_printf(reading->arena, "%s", text);
+        struct cs_row_extras *extras = &reading->extras[list->count];
+        const char **kept = column == CS_LIST_GROUP     ? &extras->group
+                            : column == CS_LIST_STANDBY ? &extras->standby
+                                                        : &it->names[column];
+        *kept = cs_arena_printf(reading->arena, "%s", text);
     }
     list->count++;
     return it;
@@ -180,11 +185,16 @@ static bool take_total(struct cs_list_reading *reading, const struct cs_sheet_ro
     const char *text = cell_of(reading, row, CS_LIST_CAMERAS);
     const int total = count_in(text);
     const bool is_sum = total == reading->cameras || total == reading->since_total;
+    const char *name = cell_of(reading, row, CS_LIST_RECORDER);
+    const bool is_unusual = name[0] != '\0' && !is_total(name);
     reading->since_total = 0;
     reading->is_below_total = true;
     if (!is_sum && !has_label) {
         return cs_list_refuse(reading, row->number, CS_LIST_RECORDER,
                               "found an empty cell, expected the name of a server");
+    }
+    if (is_sum && is_unusual) {
+        cs_text_printf(&reading->notes, "Row %u was read as a total.\n", (unsigned)row->number);
     }
     if (!is_sum && total != CS_UNCOUNTED) {
         cs_text_printf(&reading->notes,
@@ -210,7 +220,6 @@ static bool has_other_role(const char *role)
  */
 static bool is_note(const struct cs_list_reading *reading, const char *text)
 {
-    const char *last = strrchr(text, ' ');
     if (cs_is_named_as_standby(reading->list, text)) {
         return false;
     }
@@ -218,12 +227,9 @@ static bool is_note(const struct cs_list_reading *reading, const char *text)
         return true;
     }
     if (!cs_sounds_like_standby(text)) {
-        return reading->titles.known > 1 && (last != NULL || reading->is_below_total);
+        return reading->titles.known > 1 && (strchr(text, ' ') != NULL || reading->is_below_total);
     }
-    enum { LONGEST = sizeof "Failover recording server 12" };
-    return last == NULL ? strpbrk(text, "0123456789") == NULL && !cs_caseless_begins(text, "fo-")
-                        : count_in(last + 1) == CS_UNCOUNTED || strlen(last + 1) > 2 ||
-                              strlen(text) >= LONGEST;
+    return !cs_is_like_server(text);
 }
 
 static bool take_server(struct cs_list_reading *reading, const struct cs_sheet_row *row)
@@ -252,7 +258,8 @@ static bool take_server(struct cs_list_reading *reading, const struct cs_sheet_r
     struct cs_row_extras *extras = &reading->extras[reading->list->count - 1];
     it->is_standby = cs_sounds_like_standby(role) || cs_sounds_like_standby(cameras);
     extras->has_role = it->is_standby || cs_caseless_begins(role, "record");
-    extras->is_hot = has_word(role, "hot") || (users[0] != '\0' && has_word(users_title, "hot"));
+    extras->is_hot = has_word(role, "hot") || has_word(cameras, "hot") ||
+                     (users[0] != '\0' && has_word(users_title, "hot"));
     extras->users = users[0] == '\0' ? NULL : cs_arena_printf(reading->arena, "%s", users);
     it->cameras = count_in(cameras);
     if (it->cameras == CS_UNCOUNTED && cameras[0] != '\0' && !cs_sounds_like_standby(cameras)) {
@@ -266,6 +273,24 @@ static bool take_server(struct cs_list_reading *reading, const struct cs_sheet_r
     return true;
 }
 
+/* "Branches,,50": a sum that differs from the servers above it by its name and its empty place. */
+static bool is_subtotal(const struct cs_list_reading *reading, const struct cs_sheet_row *row)
+{
+    const struct cs_recorder_list *list = reading->list;
+    const char *name = cell_of(reading, row, CS_LIST_RECORDER);
+    const int cameras = count_in(cell_of(reading, row, CS_LIST_CAMERAS));
+    if (list->count < 2 || cameras <= 0 || cs_is_like_server(name) ||
+        (cameras != reading->cameras && cameras != reading->since_total)) {
+        return false;
+    }
+    const char *const *above = list->servers[list->count - 1].names;
+    bool differs = cs_is_like_server(above[CS_LIST_RECORDER]);
+    for (enum cs_list_column column = CS_LIST_ROOM; column <= CS_LIST_SITE; column++) {
+        differs = differs || (above[column] != NULL && cell_of(reading, row, column)[0] == '\0');
+    }
+    return differs;
+}
+
 static bool take_row(void *context, const struct cs_sheet_row *row)
 {
     struct cs_list_reading *reading = context;
@@ -276,7 +301,7 @@ static bool take_row(void *context, const struct cs_sheet_row *row)
         return true;
     }
     size_t filled = 0, end = 0;
-    bool has_total = is_total(name);
+    bool has_total = is_total(name) || is_subtotal(reading, row);
     for (size_t i = 0; i < row->count; i++) {
         filled += row->cells[i][0] != '\0';
         end = row->cells[i][0] != '\0' ? i + 1 : end;
@@ -336,8 +361,10 @@ static void describe_columns(struct cs_list_reading *reading)
     }
     list->ignored = ignored;
     list->has[CS_LIST_CAMERAS] |= titles->lists_cameras;
-    list->has[CS_LIST_PRIMARY] |= list->has[CS_LIST_GROUP] || list->has[CS_LIST_USERS];
-    list->has[CS_LIST_HOT_STANDBY] |= list->has[CS_LIST_USERS];
+    list->names_standbys = list->has[CS_LIST_STANDBY];
+    list->has[CS_LIST_HOT_STANDBY] |= list->has[CS_LIST_USERS] || list->names_standbys;
+    list->has[CS_LIST_PRIMARY] |= list->has[CS_LIST_GROUP] || list->has[CS_LIST_USERS] ||
+                                  list->names_standbys;
     if (titles->other_sheets != NULL) {
         cs_text_printf(&reading->notes, "Only one sheet was read, not %s.\n", titles->other_sheets);
     }

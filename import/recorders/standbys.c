@@ -19,6 +19,17 @@ bool cs_sounds_like_standby(const char *text)
             strchr("0123456789-_ ", text[2]) != NULL);
 }
 
+bool cs_is_like_server(const char *text)
+{
+    enum { LONGEST = sizeof "Failover recording server 12" };
+    const char *last = strrchr(text, ' ');
+    if (last == NULL) {
+        return strpbrk(text, "0123456789-_") != NULL && text[strspn(text, "0123456789-./")] != '\0';
+    }
+    const size_t digits = strspn(last + 1, "0123456789");
+    return digits > 0 && digits <= 2 && last[1 + digits] == '\0' && strlen(text) < LONGEST;
+}
+
 bool cs_is_named_as_standby(const struct cs_recorder_list *list, const char *name)
 {
     bool is = false;
@@ -30,6 +41,54 @@ bool cs_is_named_as_standby(const struct cs_recorder_list *list, const char *nam
         }
     }
     return is;
+}
+
+/* What a recorder has in a column of standbys, as a name. NULL after an error: a remark such as
+ * "next year" must not protect it. */
+static const char *standby_name(struct cs_list_reading *reading, const struct cs_listed_server *it,
+                                enum cs_list_column column, const char *text)
+{
+    if (cs_word_among(text, "yes y x true 1 ja wahr oui sí ✓ ") >= 0) {
+        return cs_arena_printf(reading->arena, column == CS_LIST_HOT_STANDBY ? "%s-HS" : "%s-FO",
+                               it->names[CS_LIST_RECORDER]);
+    }
+    if (cs_listed_named(reading->list, text) != NULL || cs_is_like_server(text)) {
+        return text;
+    }
+    (void)cs_list_refuse(reading, it->row, column,
+                         "found \"%s\", expected yes, no, or the name of a standby. If it is a "
+                         "name, give that server a row",
+                         text);
+    return NULL;
+}
+
+/* A cold standby that recorders name is their group, or stands for the one that it is in. */
+static void name_standbys(struct cs_list_reading *reading, size_t i)
+{
+    const struct cs_recorder_list *list = reading->list;
+    const char **names = list->servers[i].names, *name = reading->extras[i].standby;
+    if (names[CS_LIST_HOT_STANDBY] != NULL) {
+        names[CS_LIST_HOT_STANDBY] = standby_name(reading, &list->servers[i], CS_LIST_HOT_STANDBY,
+                                                  names[CS_LIST_HOT_STANDBY]);
+    }
+    if (name == NULL || names[CS_LIST_HOT_STANDBY] != NULL || names[CS_LIST_PRIMARY] != NULL) {
+        return;
+    }
+    name = standby_name(reading, &list->servers[i], CS_LIST_STANDBY, name);
+    const struct cs_listed_server *standby = cs_listed_named(list, name);
+    if (standby == NULL && reading->cameras > 0 && list->servers[i].cameras <= 0 &&
+        !cs_same_name(name, reading->extras[i].standby)) {
+        list->servers[i].is_standby = reading->extras[i].has_role = true; /* "Failover: yes" */
+    } else if (standby != NULL && standby->cameras > 0) {
+        (void)cs_list_refuse(reading, list->servers[i].row, CS_LIST_STANDBY,
+                             "%s (row %u) has cameras, so it can't be a standby", name,
+                             (unsigned)standby->row);
+    } else if (standby != NULL && reading->extras[standby - list->servers].is_hot) {
+        names[CS_LIST_HOT_STANDBY] = name;
+    } else {
+        const char *group = standby == NULL ? NULL : reading->extras[standby - list->servers].group;
+        names[CS_LIST_PRIMARY] = group != NULL ? group : name;
+    }
 }
 
 static void classify(const struct cs_list_reading *reading, size_t i)
@@ -116,9 +175,6 @@ static void check_hot_standby(struct cs_list_reading *reading, struct cs_listed_
 {
     const struct cs_recorder_list *list = reading->list;
     const char **name = &it->names[CS_LIST_HOT_STANDBY];
-    if (cs_word_among(*name, "yes y x true 1 ja wahr oui sí ✓ ") >= 0) {
-        *name = cs_arena_printf(reading->arena, "%s-HS", it->names[CS_LIST_RECORDER]);
-    }
     const struct cs_listed_server *standby = cs_listed_named(list, *name);
     if (standby != NULL && (!standby->is_standby || standby->names[CS_LIST_PRIMARY] != NULL)) {
         (void)cs_list_refuse(reading, it->row, CS_LIST_HOT_STANDBY,
@@ -160,6 +216,9 @@ static void check(struct cs_list_reading *reading, struct cs_listed_server *it)
 
 void cs_list_find_standbys(struct cs_list_reading *reading)
 {
+    for (size_t i = 0; i < reading->list->count; i++) {
+        name_standbys(reading, i);
+    }
     for (size_t i = 0; i < reading->list->count; i++) {
         classify(reading, i);
     }

@@ -22,8 +22,7 @@ static const struct {
     [CS_LIST_SITE] = {"Site", "site sitename standort sitio branch shop store filiale campus "
                               "building gebäude bâtiment edificio location "},
     [CS_LIST_AREA] = {"Area", "area cameraarea zone coverage bereich zona "},
-    [CS_LIST_HOT_STANDBY] = {"Hot standby", "hotstandby hotstandbyserver hotspare hotfailover "
-                                            "standby standbyserver failoverserver "},
+    [CS_LIST_HOT_STANDBY] = {"Hot standby", "hotstandby hotstandbyserver hotspare hotfailover "},
     [CS_LIST_PRIMARY] = {"Primary group", "primarygroup primaryfailovergroup group1 "
                                           "failovergroup1 primäregruppe "},
     [CS_LIST_SECONDARY] = {"Secondary group", "secondarygroup secondaryfailovergroup group2 "
@@ -32,8 +31,12 @@ static const struct {
                          "cameras cameracount numberofcameras noofcameras nocameras numcameras "
                          "ofcameras totalcameras camerastotal cameraqty cams channels kameras "
                          "anzahlkameras kameraanzahl caméras nombredecaméras cámaras "},
-    [CS_LIST_ROLE] = {"Role", "role serverrole servertype type kind function rolle typ "},
+    [CS_LIST_ROLE] = {"Role", "role serverrole servertype type kind function purpose rolle "
+                              "funktion typ fonction rôle función rol "},
     [CS_LIST_GROUP] = {"Group", "failovergroup memberof group gruppe "},
+    [CS_LIST_STANDBY] = {"Standby",
+                         "standby standbyserver failoverserver failover failoverrecorder "
+                         "failoverrecordingserver coldstandby ausfallserver "},
     [CS_LIST_USERS] = {"Standby for", "standbyfor failoverfor hotstandbyfor standsinfor sparefor "
                                       "backupfor protects "},
     [CS_LIST_CAMERA] = {"Camera", "channel hardwarename hardwareid cameraname cameraid camera "},

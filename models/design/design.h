@@ -479,6 +479,7 @@ struct cs_design {
      * needed them: one node, no role, and the Management Server on a computer. */
     bool lacks_cluster;
     enum cs_windows windows;
+    bool assumes_windows;
     struct cs_setting *props; /* of the cluster */
     enum cs_quorum_type quorum_type;
     int witness; /* resource; CS_NONE */

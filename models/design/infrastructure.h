@@ -36,6 +36,7 @@ enum cs_hypervisor_product { CS_HYPERVISOR_VSPHERE, CS_HYPERVISOR_HYPER_V, CS_HY
 
 struct cs_hypervisor {
     enum cs_hypervisor_product product;
+    bool has_product;      /* otherwise it is assumed */
     bool restarts;         /* "HighAvailability": machines of a lost host start on another one */
     bool shared_datastore; /* the virtual machines' own disks are on the shared storage */
     bool protects;         /* "ComponentProtection"; only with vSphere and `restarts` */

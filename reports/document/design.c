@@ -15,16 +15,6 @@ static const char *set_text(const struct cs_story *story, const char *subject, c
     return set == NULL ? NULL : set->to;
 }
 
-const char *cs_edition_text(const struct cs_document *document, const char *instance)
-{
-    const struct cs_record *set = cs_story_set(document->report->story, instance, "Edition", 0);
-    return set == NULL || set->to == NULL ? ""
-           : cs_same_text(set->rule, "assumed")
-               ? CS_FILLED(document->arena, document->report->story->language,
-                           CS_T_LEAD_ASSUMED_VALUE, {"value", set->to})
-               : set->to;
-}
-
 static const char *kept(const struct cs_document *document, struct cs_text *text)
 {
     const char *result = cs_arena_text(document->arena, text->bytes == NULL ? "" : text->bytes,
@@ -98,7 +88,7 @@ static const char *instances_of(const struct cs_document *document)
             continue;
         }
         const char *const words[] = {set_text(story, told->id, "Version"),
-                                     cs_edition_text(document, told->id)};
+                                     cs_stated_text(story, told->id, "Edition")};
         cs_text_puts(&text, text.length == 0 ? "" : "; ");
         for (size_t j = 0; j < CS_LEN(words); j++) {
             cs_text_printf(&text, "%s%s", words[j] == NULL ? "" : words[j],
@@ -137,7 +127,7 @@ static void add_setting(struct cs_document *document)
                                  : CS_FILLED(document->arena, story->language, CS_T_LEAD_NO_CLUSTER,
                                              {"name", server}));
     cs_doc_pair_facts(document);
-    cs_doc_fact(document, CS_T_WINDOWS, set_text(story, story->cluster, "WindowsServer"));
+    cs_doc_fact(document, CS_T_WINDOWS, cs_stated_text(story, story->cluster, "WindowsServer"));
     cs_doc_fact(document, CS_T_QUORUM, cs_doc_quorum(document));
     cs_doc_fact(document, CS_T_NODES,
                 cs_story_has_cluster(story) ? names_of(document, "node") : NULL);

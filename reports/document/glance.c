@@ -89,9 +89,9 @@ static const char *nodes_text(const struct cs_document *document)
     if (nodes == 0) {
         return NULL;
     }
-    const char *windows = set_text(story, story->cluster, "WindowsServer");
+    const char *windows = cs_stated_text(story, story->cluster, "WindowsServer");
     const char *text = FILLED(document, CS_T_LEAD_NODES, {"count", cs_doc_number(document, nodes)});
-    return windows[0] == '\0'
+    return windows == NULL
                ? text
                : FILLED(document, CS_T_LEAD_NODES_WINDOWS, {"nodes", text}, {"windows", windows});
 }
@@ -121,9 +121,10 @@ static const char *database_text(const struct cs_document *document)
         const char *id = story->told[i].id;
         if (cs_is_part(id, CS_PT_INSTANCE)) {
             const char *release = set_text(story, id, "Version");
+            const char *edition = cs_stated_text(story, id, "Edition");
             const char *version = cs_arena_printf(document->arena, "%s%s%s", release,
                                                   release[0] == '\0' ? "" : " ",
-                                                  cs_edition_text(document, id));
+                                                  edition == NULL ? "" : edition);
             return FILLED(document, CS_T_LEAD_DATABASES, {"version", version},
                           {"count", cs_doc_number(document, databases)});
         }

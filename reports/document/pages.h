@@ -60,7 +60,4 @@ void cs_doc_main_assumptions(struct cs_document *document, const struct cs_summa
 /* The documents for the other parts, with title and link. */
 void cs_doc_main_sources(struct cs_document *document, const struct cs_summary *summary);
 
-/* The edition of an instance of SQL Server, and whether it is assumed; "" if the trace has none. */
-const char *cs_edition_text(const struct cs_document *document, const char *instance);
-
 #endif

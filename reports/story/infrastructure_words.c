@@ -156,10 +156,18 @@ static const char *names_of(const struct cs_story *story, enum cs_part_id type,
     return cs_few_names_text(story, &names, ", ");
 }
 
+const char *cs_stated_text(const struct cs_story *story, const char *id, const char *property)
+{
+    const char *text = set_text(story, id, property);
+    return text != NULL && cs_same_text(cs_story_set(story, id, property, 0)->rule, "assumed")
+               ? FILLED(story, CS_T_LEAD_ASSUMED_VALUE, {"value", text})
+               : text;
+}
+
 static const char *hypervisor_text(const struct cs_story *story)
 {
     const struct cs_told *told = cs_first_of_type(story, CS_PT_HYPERVISOR);
-    const char *product = told == NULL ? NULL : set_text(story, told->id, "Product");
+    const char *product = told == NULL ? NULL : cs_stated_text(story, told->id, "Product");
     if (product == NULL) {
         return NULL;
     }

@@ -188,6 +188,14 @@ static bool read_origin(struct cs_reader *reader, const cJSON *item, bool guesse
     return cs_read_text_member(reader, item, "source", &origin->source) && good;
 }
 
+const cJSON *cs_read_assumable(struct cs_reader *reader, const cJSON *item, bool *is_assumed)
+{
+    struct origin origin;
+    const bool good = read_origin(reader, item, false, &origin);
+    *is_assumed = origin.provenance == CS_PROV_ASSUMED;
+    return good ? origin.value : NULL;
+}
+
 bool cs_read_setting(struct cs_reader *reader, const cJSON *item, const struct cs_prop *prop,
                      enum cs_windows version, struct cs_setting *setting)
 {

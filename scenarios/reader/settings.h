@@ -9,6 +9,9 @@
 bool cs_read_setting(struct cs_reader *reader, const cJSON *item, const struct cs_prop *prop,
                      enum cs_windows version, struct cs_setting *setting);
 
+/* The item, or the value inside {"value": …, "provenance": …}. NULL after an error. */
+const cJSON *cs_read_assumable(struct cs_reader *reader, const cJSON *item, bool *is_assumed);
+
 /* Reads a duration, or {"value": …} with its provenance. Where `never` is not NULL, "never" may
  * stand for the duration, and sets it. Where `between` is not NULL, "between" may stand beside the
  * value, and sets it: the times between which the mean may lie, which lies there itself. */

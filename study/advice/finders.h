@@ -98,8 +98,8 @@ cs_design_finder cs_propose_sql_cluster;
 
 /* standbys.c. The places of cs_propose_standbys are pools of growing size. */
 enum { CS_POOL_SIZES = 4 };
-cs_design_finder cs_propose_standbys, cs_propose_hot_standbys, cs_propose_standby_apart,
-    cs_propose_standby_elsewhere;
+cs_design_finder cs_propose_failover_group, cs_propose_standbys, cs_propose_hot_standbys,
+    cs_propose_standby_apart, cs_propose_standby_elsewhere;
 
 /* The target for the recording of a server; NULL. */
 const struct cs_service_target *cs_recording_target(const struct cs_evidence *e, int recorder);

@@ -204,6 +204,56 @@ static const char *places_text(const struct siting *s)
                                       &words);
 }
 
+/* ---- A failover group that is there ---- */
+
+static bool is_unassigned(const struct cs_design *design, int component)
+{
+    return is_recorder(design, component) && !has_standby(design, component) &&
+           design->components[component].recorder.groups[CS_SECONDARY_GROUP] == CS_NONE;
+}
+
+/* The group with the most standbys, of which those count double that don't fail with the server. */
+static int best_group(const struct cs_design *design, int recorder)
+{
+    int worth[CS_COMPONENTS_MAX] = {0};
+    int best = CS_NONE;
+    for (int i = 0; i < design->n_components; i++) {
+        const int group = design->components[i].type == CS_C_FAILOVER_RECORDING_SERVER
+                              ? design->components[i].failover_group
+                              : CS_NONE;
+        if (group != CS_NONE) {
+            worth[group] += 1 + !cs_domain_within(design, cs_component_domain(design, i),
+                                                  cs_component_domain(design, recorder));
+            best = best == CS_NONE || worth[group] > worth[best] ? group : best;
+        }
+    }
+    return best;
+}
+
+bool cs_propose_failover_group(const struct cs_evidence *e, int place, struct cs_candidate *c)
+{
+    const struct cs_design *design = e->scenario->design;
+    struct cs_server_names served = {0};
+    for (int i = 0; place == 0 && i < design->n_components; i++) {
+        if (!is_unassigned(design, i) || !loses_recording(e, i)) {
+            continue;
+        }
+        if (served.count == 0) {
+            const int group = best_group(design, i);
+            if (group == CS_NONE) {
+                return false;
+            }
+            c->words.value = design->xprotect.failover_groups[group].name;
+        }
+        cs_candidate_set(e->arena, c, cs_as_json(e->arena, c->words.value),
+                         "XProtect.Components[%s].PrimaryFailoverGroup",
+                         design->components[i].name);
+        cs_server_names_add(e, &served, i);
+    }
+    c->words.name = served.count == 0 ? NULL : cs_server_names_text(e, &served);
+    return served.count > 0;
+}
+
 /* ---- A pool ---- */
 
 /* The failover group for a new standby at the place: that which most recording servers elsewhere
@@ -250,8 +300,7 @@ static void add_pool(struct siting *s, int size, struct cs_candidate *c)
         }
     }
     for (int i = 0; first != CS_NONE && i < design->n_components; i++) {
-        if (is_recorder(design, i) && !has_standby(design, i) &&
-            design->components[i].recorder.groups[CS_SECONDARY_GROUP] == CS_NONE) {
+        if (is_unassigned(design, i)) {
             cs_candidate_set(arena, c, cs_as_json(arena, groups[first].name),
                              "XProtect.Components[%s].PrimaryFailoverGroup",
                              design->components[i].name);

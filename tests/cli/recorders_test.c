@@ -51,6 +51,7 @@ Test(recorders, a_table_states_no_editions)
     expect(CAMPUS INIT " >o 2>&1; grep -q 'Enterprise\\|Corporate' d.json", 1, "");
     expect("@ run d.json --fault 'PowerLoss N1' --runs 1 --report r.md >o; cat r.md", 0,
            "Standard (assumed), 3 databases");
+    expect("cat r.md", 0, "Windows Server 2019 (assumed)");
 }
 
 Test(recorders, a_head_office_with_forty_shops_keeps_its_servers_at_home)
@@ -69,6 +70,27 @@ Test(recorders, a_failure_has_a_row_for_each_target_that_it_misses)
            "@ assess d.json --years 20 --report r.md >o; "
            "grep -c '^| Room failure (North) *| \\(Log in\\|Recording[^|]*\\) *| *5' r.md",
            0, "2\n");
+}
+
+Test(recorders, a_group_that_is_there_comes_before_a_purchase)
+{
+    expect(
+        "printf 'Recorder,Cameras,Primary group\\nR1,10,Pool\\nR2,20,\\nS1,,Pool\\n' >t.csv; " INIT
+        " >o; @ assess d.json --years 100 --target 'Recording=server 5m' --json | "
+        "jq -c '[.summary.steps[].title]'",
+        0, "[\"Assign failover group Pool to R2\"]");
+}
+
+Test(recorders, every_table_applies_to_the_design_of_every_other)
+{
+    expect(
+        "n=0; for t in Recorder,Cameras/A,1/B,2 Recorder,Room/A,X/B,Y Recorder,Site/A,X/C,Y "
+        "Recorder,Site,Room/A,Y,X/B,X,X/C,,Y Recorder,Site,Room/A,Z,X/B,Z,Y/C,W,X "
+        "Recorder,Room,Standby/A,Q,F1/Q,Y,F1 Recorder,Role,HotStandby/B,Standby,/A,Recorder,B; "
+        "do n=$((n + 1)); echo $t | tr / '\\n' >$n.csv; "
+        "@ init design $n.json --recorders $n.csv >o || exit 1; done; for d in ?.json; do "
+        "for t in ?.csv; do @ import $t --design $d -o new.json --force >o || exit 1; done; done",
+        0, "");
 }
 
 Test(recorders, a_currency_is_the_same_by_its_symbol)

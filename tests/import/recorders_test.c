@@ -245,6 +245,29 @@ Test(recorder_tables, a_standby_names_its_recorders)
                  "row 3, column C (Failover for): found \"B\"");
 }
 
+Test(recorder_tables, only_a_name_or_yes_is_a_standby)
+{
+    const struct cs_recorder_list *list = read_text(
+        "Server;Cameras;Failover server\nA;1;FO1\nB;1;FO1\nC;1;TBD\nD;1;not required\nE;1;H\n"
+        "H;hot standby\n");
+    static const char *const groups[] = {"FO1", "FO1", NULL, NULL};
+    for (size_t i = 0; i < CS_LEN(groups); i++) {
+        cr_expect(cs_same_text(list->servers[i].names[CS_LIST_PRIMARY], groups[i]) ||
+                      list->servers[i].names[CS_LIST_PRIMARY] == groups[i],
+                  "row %zu", i + 2);
+        cr_expect_null(list->servers[i].names[CS_LIST_HOT_STANDBY]);
+    }
+    cr_expect_str_eq(list->servers[4].names[CS_LIST_HOT_STANDBY], "H");
+    expect_error("Recorder;Hot standby\nA;next year\n", "found \"next year\", expected yes, no");
+}
+
+Test(recorder_tables, a_subtotal_needs_no_such_label)
+{
+    cr_expect_eq(read_text("Server,Site,Cameras\nB1,Leeds,30\nB2,York,20\nBranches,,50\n")->count,
+                 2);
+    cr_expect_eq(read_text("Server,Site,Cameras\nB1,Leeds,30\nB2,York,20\nB3,,50\n")->count, 3);
+}
+
 Test(recorder_tables, a_camera_report_is_counted)
 {
     const struct cs_recorder_list *list = read_text(
@@ -271,8 +294,8 @@ Test(recorder_tables, an_error_has_its_row_and_column)
     expect_error("Recorder;Cameras\nR1;-4\n", "row 2, column B (Cameras): found \"-4\"");
     expect_error("Recorder,Cameras\nR1,5\n,7\n", "row 3, column A (Recorder): found an empty cell");
     expect_error("Recorder,Cameras\nR1,1,200\n", "row 2: found 3 cells, expected 2");
-    expect_error("Recorder,Hot standby\nR1,S\nR2,S\n",
-                 "row 3, column B (Hot standby): S is already");
+    expect_error("Recorder,Hot standby\nR1,S1\nR2,S1\n",
+                 "row 3, column B (Hot standby): S1 is already");
     expect_error("Recoder,Cameras\nR1,5\n", "found the title \"Recoder\", expected \"Recorder\"");
     expect_error("Recorder,Cameras\n", "found no server below the titles");
     expect_error("", "found no column \"Recorder\"");

@@ -20,8 +20,6 @@ static void end(void)
     cs_arena_free(arena);
 }
 
-TestSuite(takeover, .init = begin, .fini = end);
-
 static const struct cs_world *world_at(const struct cs_scenario *scenario, cs_time held,
                                        cs_time time)
 {
@@ -47,7 +45,7 @@ static bool has_moved(const struct cs_scenario *scenario, cs_time held, cs_time 
     return w->groups[role].owner > 0;
 }
 
-Test(takeover, a_role_gets_no_new_owner_before_the_person_acts)
+Test(takeover, a_role_gets_no_new_owner_before_the_person_acts, .init = begin, .fini = end)
 {
     const struct cs_scenario *scenario = cs_outline_scenario(arena, "three-nodes", "",
                                                              "100 PowerLoss node:N1");
@@ -61,7 +59,7 @@ Test(takeover, a_role_gets_no_new_owner_before_the_person_acts)
     cr_expect(!has_moved(scenario, moved + 1, moved));
 }
 
-Test(takeover, a_virtual_machine_restarts_after_the_person_acts)
+Test(takeover, a_virtual_machine_restarts_after_the_person_acts, .init = begin, .fini = end)
 {
     const struct cs_scenario *scenario = cs_outline_scenario(
         arena, "three-nodes",
@@ -73,7 +71,7 @@ Test(takeover, a_virtual_machine_restarts_after_the_person_acts)
     cr_expect_eq(cs_domain_now(world_at(scenario, 110 * CS_SECOND, 141 * CS_SECOND), 0), 1);
 }
 
-Test(takeover, no_server_records_cameras_beyond_a_cut_link)
+Test(takeover, no_server_records_cameras_beyond_a_cut_link, .init = begin, .fini = end)
 {
     static const char recording[] = "client/Recording, Recording Server REC1";
     const struct cs_trace *trace = cs_test_run(

@@ -106,6 +106,11 @@ export const CASES = {
         [`${PAIR}SplitBrainChecker`]: 'ADM1',
     }, lose('Left')),
     STANDBY: made('xprotect', {}, on('10m', 'PowerLoss', { computer: 'REC2' })),
+    FAILOVER_GROUP: made('xprotect', {
+        'XProtect.Components[Failover Recording Server FOREC1].StandsInFor': null,
+        'XProtect.FailoverGroups': [{ Name: 'Pool', Servers: ['Failover Recording Server FOREC1'] }],
+        'XProtect.Components[Recording Server REC1].PrimaryFailoverGroup': 'Pool',
+    }, on('10m', 'PowerLoss', { computer: 'REC2' })),
     STORAGE_SHUTDOWN: made('xprotect',
         { 'XProtect.Components[Failover Recording Server FOREC1].StandsInFor': null },
         on('10m', 'FailVideoStorage', { component: 'Recording Server REC1' })),

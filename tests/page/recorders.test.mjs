@@ -73,6 +73,10 @@ test('a click on a recorder opens its row, where a wrong number changes nothing'
     assert.deepEqual(await camerasOf(page), [30, 50]);
     await enter(field(page, 'Cameras of YARD'), '64');
     assert.deepEqual(await camerasOf(page), [30, 64]);
+    for (const role of ['Standby', 'Recorder']) {
+        await changing(page, () => page.getByLabel('Role of YARD').selectOption(role));
+    }
+    assert.deepEqual(await camerasOf(page), [30, 64]);
     await look(page);
     await click(page, 'Remove GATES');
     assert.deepEqual(await camerasOf(page), [64]);

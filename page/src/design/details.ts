@@ -2,11 +2,11 @@
  * The form's options that edit a design without `init`. Shared texts have a checksum of what `init`
  * and `edit` make of the other options, so these stay apart from them.
  */
-import { type Design, listOf, objectOf, type Scenario, textOf } from '../state/scenario';
+import { type Design, isObject, listOf, objectOf, type Scenario, textOf } from '../state/scenario';
 import { hostsOf, mainPlacesOf } from './domains';
 import { MOBILE_SERVER, withMobileServer } from './edits/mobile';
 import { isTaken, type Named, withName } from './edits/names';
-import { put } from './edits/values';
+import { put, withWindowsStated } from './edits/values';
 import {
     areNodesApart,
     areRecordersVirtual,
@@ -46,6 +46,7 @@ const EDITS: Readonly<Record<string, (design: Design, value: string) => Design>>
     product: stating('XProtect', 'Product'),
     'sql-edition': stating('SqlServer', 'Edition'),
     'sql-release': stating('SqlServer', 'Version'),
+    'windows-stated': (design, is) => withWindowsStated(design, is === 'true'),
     mobile: (design, has) => withMobileServer(design, has === 'true'),
     'nodes-apart': (design, are) => withNodesApart(design, are === 'true'),
     'witness-in': (design, index) => withWitnessPlace(design, Number(index)),
@@ -61,6 +62,7 @@ export function detailsOf(design: Design): Options {
         product: textOf(objectOf(design.XProtect).Product),
         'sql-edition': textOf(objectOf(design.SqlServer).Edition),
         'sql-release': textOf(objectOf(design.SqlServer).Version),
+        'windows-stated': String(!isObject(objectOf(design.Cluster).WindowsServer)),
         mobile: String(ofKind(design, MOBILE_SERVER).length > 0),
         'nodes-apart': String(areNodesApart(design)),
         'witness-in': String(witnessPlaceOf(design) ?? ''),

@@ -201,7 +201,8 @@ function Nodes({ nodes, error, set }: NodesProps) {
 /** Documents name only those that are stated. The review says if they don't fit together. */
 function Products({ design, options, error, set }: OptionsState & { readonly design: Design }) {
     const list = (option: string, label: string, values: readonly string[]) => {
-        const value = String(options[option]);
+        const isAssumed = option === 'windows' && options['windows-stated'] === 'false';
+        const value = isAssumed ? '' : String(options[option]);
         const all = [...new Set([...values, value])].map((one) => [one, one || 'Not stated']);
         return (
             <List
@@ -209,7 +210,7 @@ function Products({ design, options, error, set }: OptionsState & { readonly des
                 choices={Object.fromEntries(all) as Choices}
                 error={error?.option === option ? error.text : undefined}
                 onChange={(next) => {
-                    set({ [option]: next });
+                    set({ ...(isAssumed && { 'windows-stated': 'true' }), [option]: next });
                 }}
             />
         );

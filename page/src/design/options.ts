@@ -115,7 +115,7 @@ export function optionsOf(design: Design): Options {
         'recording-servers': String(usedAs(design, 'recorder').length),
         'failover-recording-servers': String(usedAs(design, 'reserved').length),
         'mobile-server': ofKind(design, 'Mobile Server').length > 0,
-        windows: textOf(cluster.WindowsServer, '2019'),
+        windows: textOf(objectOf(cluster.WindowsServer).value ?? cluster.WindowsServer, '2019'),
         ...infrastructureOf(design),
         ...recordingOf(design),
         ...(design.ManagementServerFailover ? pairOptionsOf(design) : {}),

@@ -37,10 +37,10 @@ export function Examples({ program, scenario: { design }, change }: Omit<View, '
             <div class="examples">
                 <button
                     type="button"
-                    class="button primary"
+                    class={isExample(design) ? 'button primary' : 'button'}
                     onClick={() => void describe().catch(ignoreCancelled)}
                 >
-                    Describe your system
+                    {isExample(design) ? 'Describe your system' : 'Change your system'}
                 </button>
             </div>
             {ROWS.map(([label, introduction, examples]) => (

@@ -91,8 +91,7 @@ static struct place *place_for(struct placing *p, enum cs_domain_type type, cons
         return site;
     }
     struct place *it = p->list;
-    while (it < p->list + p->count &&
-           (it->type != type || it->site != site || !cs_same_name(it->given, given))) {
+    while (it < p->list + p->count && (it->site != site || !cs_same_name(it->given, given))) {
         it++;
     }
     if (it == p->list + p->count) {
@@ -104,6 +103,10 @@ static struct place *place_for(struct placing *p, enum cs_domain_type type, cons
 static void list_places(struct placing *p)
 {
     const struct cs_recorders_plan *plan = p->plan;
+    for (size_t i = 0; i < plan->count;
+         i++) { /* first, as a room may be named like another's site */
+        (void)place_for(p, CS_DOMAIN_SITE, plan->servers[i].row.names[CS_LIST_SITE], NULL);
+    }
     for (size_t i = 0; i < plan->count; i++) {
         const struct cs_listed_server *row = &plan->servers[i].row;
         struct place *site = place_for(p, CS_DOMAIN_SITE, row->names[CS_LIST_SITE], NULL);
@@ -188,6 +191,11 @@ static void add_domain(const struct placing *p, const struct place *it)
                     cs_domain_type_name(it->type));
     }
     cJSON *outer = domain_named(edit, it->name);
+    if (it->type == CS_DOMAIN_SITE && !is_a(outer, CS_DOMAIN_SITE) &&
+        !is_a(outer, CS_DOMAIN_HOST)) {
+        cs_edit_set(edit, outer, "'Type':$,'Parent':$", cs_domain_type_name(it->type),
+                    (const char *)NULL);
+    }
     const cJSON *parent = domain_named(edit, text_of(outer, "Parent"));
     outer = is_a(parent, CS_DOMAIN_ROOM) ? domain_named(edit, text_of(outer, "Parent")) : outer;
     if (it->site != NULL && !is_a(outer, CS_DOMAIN_SITE) &&
@@ -334,7 +342,7 @@ static void place_servers(const struct placing *p)
     for (struct cs_planned_server *it = plan->servers; it < plan->servers + plan->count; it++) {
         const char *name = it->row.names[CS_LIST_RECORDER];
         const char *domain = domain_for(p, it, p->of_server[it - plan->servers]);
-        if (it->beside != NULL && it->beside->domain != NULL) {
+        if (it->beside != NULL) {
             domain = it->beside->domain;
             beside[n_beside++] = name;
         } else if (domain == NULL && !has_column && it->component == CS_NONE &&
@@ -348,8 +356,8 @@ static void place_servers(const struct placing *p)
         it->domain = domain == NULL ? NULL : cs_arena_printf(edit->arena, "%s", domain);
         it->site = site_around(edit, domain);
     }
-    cs_plan_note(plan, "Without a row, so placed with a server that they protect", beside,
-                 n_beside);
+    cs_plan_note(plan, "Standbys without a row were added beside a server that they protect",
+                 beside, n_beside);
     cs_plan_note(plan, "Without a room, so placed in turn with the Management Server's nodes",
                  in_turn, n_in_turn);
     cs_plan_note(plan, "In no room or site, so they fail with none", nowhere, n_nowhere);

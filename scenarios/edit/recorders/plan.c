@@ -207,10 +207,15 @@ static void fill_group(struct cs_recorders_plan *plan, const char *group,
         }
     }
     if (!has_members(plan, group)) {
-        const char *name = cs_arena_printf(plan->edit->arena, "%s standby", group);
+        const bool is_named = plan->order.list->names_standbys;
+        const char *name = cs_arena_printf(plan->edit->arena, is_named ? "%s" : "%s standby",
+                                           group);
         struct cs_planned_server *it = cs_planned_named(plan, as_designed(plan, name));
         (it != NULL ? it : add_standby(plan, name, user))->row.names[CS_LIST_PRIMARY] = group;
-        cs_text_printf(plan->notes, "No row names a member of %s, so it got one standby.\n", group);
+        if (!is_named) {
+            cs_text_printf(plan->notes, "No row names a member of %s, so it got one standby.\n",
+                           group);
+        }
     }
 }
 

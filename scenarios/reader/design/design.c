@@ -113,11 +113,13 @@ void cs_check_windows(struct cs_reader *reader, const cJSON *object)
     }
 }
 
-static enum cs_windows read_windows(struct cs_reader *reader, const cJSON *cluster)
+static enum cs_windows read_windows(struct cs_reader *reader, const cJSON *cluster,
+                                    bool *is_assumed)
 {
     const cJSON *item = cs_json_member(cluster, "WindowsServer");
     if (item != NULL) {
-        return read_version(reader, item, CS_WIN_2019);
+        item = cs_read_assumable(reader, item, is_assumed);
+        return item == NULL ? CS_WIN_2019 : read_version(reader, item, CS_WIN_2019);
     }
     const char *names[CS_WINDOWS];
     for (size_t i = 0; i < CS_WINDOWS; i++) {
@@ -174,7 +176,7 @@ static void read_cluster_members(struct cs_design_reader *d)
     cs_check_flag(d->reader, d->cluster, "Validated");
     cs_check_addresses(d->reader, d->cluster, own + 4, 1);
     if (!design->lacks_cluster || cs_json_member(d->cluster, "WindowsServer") != NULL) {
-        design->windows = read_windows(d->reader, d->cluster);
+        design->windows = read_windows(d->reader, d->cluster, &design->assumes_windows);
     }
 }
 

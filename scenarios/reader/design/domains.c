@@ -209,6 +209,7 @@ static void read_hypervisor(struct cs_design_reader *d, const cJSON *root, const
     all->hypervisor.pause_minutes = CS_PAUSE_MINUTES;
     const cJSON *product = cs_json_member(item, "Product");
     size_t choice = 0;
+    all->hypervisor.has_product = product != NULL;
     if (product != NULL &&
         cs_read_choice(d->reader, product, "a hypervisor", products, CS_HYPERVISORS, &choice)) {
         all->hypervisor.product = (enum cs_hypervisor_product)choice;

@@ -9,7 +9,7 @@ import {
     type Scenario,
 } from '../../state/scenario';
 import { withMobileServer } from './mobile';
-import { mapTree, put } from './values';
+import { mapTree, put, withWindowsStated } from './values';
 
 export const UNNAMED = 'XProtect installation';
 
@@ -80,7 +80,7 @@ export function withoutGuesses(design: Design): Design {
     const none = undefined;
     const hasGroup = objectOf(design.SqlServer).AvailabilityGroups !== undefined;
     const plain = withMobileServer(design, false);
-    return put(plain, {
+    return put(withWindowsStated(plain, false), {
         SqlServer: put(design.SqlServer, hasGroup ? {} : { Edition: none, Version: none }),
         XProtect: put(plain.XProtect, { Product: none, Version: none }),
     });

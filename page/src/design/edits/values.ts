@@ -134,6 +134,17 @@ export function mapResources(
     return design.Groups ? { ...design, Groups: groups } : design;
 }
 
+/** Documents mark the version of a cluster's Windows as assumed until it is stated. */
+export function withWindowsStated(design: Design, isStated: boolean): Design {
+    const { WindowsServer: given } = objectOf(design.Cluster);
+    const value = objectOf(given).value ?? given;
+    if (value === undefined) {
+        return design;
+    }
+    const WindowsServer = isStated ? value : { value, provenance: 'assumed' };
+    return { ...design, Cluster: put(design.Cluster, { WindowsServer }) };
+}
+
 export function withWindows(design: Design, WindowsServer: string): Design {
     const main = mainOf(design);
     const isMain = (one: JsonObject) => one === main || pairOf(design).includes(textOf(one.Name));

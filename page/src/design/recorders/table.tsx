@@ -123,9 +123,19 @@ function Sources({ onPaste, onOpen }: SourcesProps) {
     );
 }
 
+/** The rows of recorders that were made standbys, by name: their cells return with their role. */
+const asRecorders = new Map<string, Row>();
+
 function withCell(row: Row, column: Column, text: string): Row {
-    const emptied = text === ROLES[1] && column === 'Role' ? OF_RECORDERS : [];
-    return { ...row, ...Object.fromEntries(emptied.map((one) => [one, ''])), [column]: text };
+    if (column !== 'Role') {
+        return { ...row, [column]: text };
+    }
+    if (text === ROLES[0]) {
+        const { Room, Site } = row;
+        return { ...(asRecorders.get(row.Recorder) ?? row), Room, Site, Role: text };
+    }
+    asRecorders.set(row.Recorder, row);
+    return { ...row, ...Object.fromEntries(OF_RECORDERS.map((one) => [one, ''])), Role: text };
 }
 
 interface Props extends View {
