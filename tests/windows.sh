@@ -172,12 +172,11 @@ typed() {
     printf '@chcp 65001 >NUL\r\n@%s\r\n' "$1" >typed.bat
     wine cmd /c typed.bat 2>&1 | tr -d '\r'
 }
-options='--fault "PowerLoss Cluster1" --runs 1 --set "Storage.Controllers=[\"A\",\"B\"]"'
-typed ".\\clustersim run \"my plan.json\" $options" >out
-printed=$(sed -n 's/^  \(\.\\clustersim run .* --details\)$/\1/p' out)
+options='--set "Storage.Controllers=[\"A\",\"B\"]"'
+typed ".\\clustersim check \"my plan.json\" $options" >out
+printed=$(sed -n 's/^  \(\.\\clustersim check .* --details\)$/\1/p' out)
 [[ $printed == *'"Storage.Controllers=[A,B]"'* ]] || fail "no command of one line in: $(cat out)"
-"$native" run 'my plan.json' --fault 'PowerLoss Cluster1' --runs 1 --details \
-    --set 'Storage.Controllers=["A","B"]' >out.native
+"$native" check 'my plan.json' --details --set 'Storage.Controllers=["A","B"]' >out.native
 typed "$printed" | diff out.native - || fail "the printed command has another result: $printed"
 says 3 'Use double quotes' typed ".\\clustersim run \"my plan.json\" --fault 'PowerLoss Cluster1'"
 typed ".\\clustersim run $restart --quiet --title \"the 'new' one\" --report r.md" >out
