@@ -171,7 +171,7 @@ static bool keeps_name(const struct placing *p, const char *name, bool is_third)
 static void rename_lettered(struct placing *p, enum cs_domain_type lettered,
                             enum cs_domain_type type, const struct place *site)
 {
-    for (char letter = 'A'; letter <= 'C'; letter++) {
+    for (int letter = 'A'; letter <= 'C'; letter++) {
         const char *old = cs_arena_printf(p->edit->arena, "%s %c", cs_domain_type_name(lettered),
                                           letter);
         const struct place *it = largest(p, type, site, true);
