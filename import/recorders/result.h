@@ -42,6 +42,8 @@ struct cs_listed_server {
 struct cs_recorder_list {
     struct cs_listed_server *servers;
     size_t count;
+    struct cs_listed_server managers[2]; /* the first Management Servers, for their places */
+    size_t n_managers;
     bool has[CS_LIST_COLUMNS];  /* the table says so for each server, if only by an empty cell */
     bool names_standbys;        /* a group without members has the name of its only standby */
     const char *sheet;          /* of a workbook */

@@ -227,9 +227,33 @@ static bool is_note(const struct cs_list_reading *reading, const char *text)
         return true;
     }
     if (!cs_sounds_like_standby(text)) {
-        return reading->titles.known > 1 && (strchr(text, ' ') != NULL || reading->is_below_total);
+        const bool *has = reading->list->has;
+        const bool is_bare = has[CS_LIST_CAMERAS] || has[CS_LIST_ROOM] || has[CS_LIST_SITE] ||
+                             has[CS_LIST_ROLE];
+        return reading->titles.known > 1 && (strchr(text, ' ') != NULL || reading->is_below_total ||
+                                             (is_bare && !cs_is_like_server(text)));
     }
     return !cs_is_like_server(text);
+}
+
+static void take_other(struct cs_list_reading *reading, const struct cs_sheet_row *row)
+{
+    struct cs_recorder_list *list = reading->list;
+    struct cs_listed_server it = {0};
+    for (enum cs_list_column column = CS_LIST_RECORDER; column <= CS_LIST_SITE; column++) {
+        const char *text = cell_of(reading, row, column);
+        it.names[column] = text[0] == '\0' || strlen(text) > CS_LISTED_NAME_BYTES
+                               ? NULL
+                               : cs_arena_printf(reading->arena, "%s", text);
+    }
+    if (reading->n_others < CS_LISTED_MOST && it.names[CS_LIST_RECORDER] != NULL) {
+        reading->others[reading->n_others++] = it.names[CS_LIST_RECORDER];
+    }
+    const char *role = cell_of(reading, row, CS_LIST_ROLE);
+    if (has_word(role, "management") && !has_word(role, "client") &&
+        list->n_managers < CS_LEN(list->managers)) {
+        list->managers[list->n_managers++] = it;
+    }
 }
 
 static bool take_server(struct cs_list_reading *reading, const struct cs_sheet_row *row)
@@ -238,9 +262,7 @@ static bool take_server(struct cs_list_reading *reading, const struct cs_sheet_r
     const char *role = cell_of(reading, row, CS_LIST_ROLE);
     const char *cameras = cell_of(reading, row, CS_LIST_CAMERAS);
     if (has_other_role(role)) {
-        if (reading->n_others < CS_LISTED_MOST) {
-            reading->others[reading->n_others++] = cs_arena_printf(reading->arena, "%s", name);
-        }
+        take_other(reading, row);
         return true;
     }
     const struct cs_listed_server *other = cs_listed_named(reading->list, name);
@@ -376,8 +398,9 @@ static void add_counts(struct cs_list_reading *reading)
         cs_text_printf(&reading->notes, "In all, %zu rows were skipped.\n", reading->skipped);
     }
     for (size_t i = 0; i < reading->n_others; i++) {
-        cs_text_printf(&reading->notes, "%s%s%s", i == 0 ? "Skipped for their role: " : "",
-                       reading->others[i], i + 1 < reading->n_others ? ", " : ".\n");
+        cs_text_printf(&reading->notes, "%s%s%s",
+                       i == 0 ? "No recording servers, by their role: " : "", reading->others[i],
+                       i + 1 < reading->n_others ? ", " : ".\n");
     }
     if (reading->titles.lists_cameras) {
         cs_text_puts(&reading->notes, "Each row was counted as one camera");

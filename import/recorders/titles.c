@@ -29,7 +29,8 @@ static const struct {
                                               "failovergroup2 sekundäregruppe "},
     [CS_LIST_CAMERAS] = {"Cameras",
                          "cameras cameracount numberofcameras noofcameras nocameras numcameras "
-                         "ofcameras totalcameras camerastotal cameraqty cams channels kameras "
+                         "ofcameras totalcameras camerastotal cameraqty cams noofcams numberofcams "
+                         "camcount ofcams channels kameras "
                          "anzahlkameras kameraanzahl caméras nombredecaméras cámaras "},
     [CS_LIST_ROLE] = {"Role", "role serverrole servertype type kind function purpose rolle "
                               "funktion typ fonction rôle función rol "},

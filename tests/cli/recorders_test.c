@@ -93,6 +93,13 @@ Test(recorders, every_table_applies_to_the_design_of_every_other)
         0, "");
 }
 
+Test(recorders, rows_of_management_servers_place_the_nodes)
+{
+    expect("printf 'Server,Role,Room\\nR1,Recording,A\\nM1,Management,B\\nM2,Management,C\\n' "
+           ">t.csv; " INIT " >o; jq -c '[.Nodes[].FaultDomain]' d.json",
+           0, "[\"B\",\"C\"]");
+}
+
 Test(recorders, a_currency_is_the_same_by_its_symbol)
 {
     expect(CAMPUS INIT " --target 'Recording=server 5m' >o 2>&1; @ assess d.json --years 20 "

@@ -151,7 +151,10 @@ static size_t random_table(struct cs_stream *random, const int *at, struct grid 
     const size_t count = 1 + cs_stream_below(random, 12);
     int total = 0;
     for (struct cs_listed_server *it = servers; it < servers + count; it++) {
-        grid->rows += 1 + (cs_stream_below(random, 5) == 0);
+        grid->rows++;
+        if (cs_stream_below(random, 5) == 0) { /* an empty row, or the heading of a section */
+            grid->cells[grid->rows++][at[RECORDER]] = cs_stream_below(random, 2) ? "Yard" : NULL;
+        }
         const char **cells = grid->cells[grid->rows];
         it->row = (uint32_t)grid->rows + 1;
         it->cameras = 1 + (int)cs_stream_below(random, 1500);
@@ -222,7 +225,7 @@ Test(recorder_tables, every_form_gives_the_same_servers)
 Test(recorder_tables, standbys_have_rows)
 {
     const struct cs_recorder_list *list = read_text("Recorder,Cameras,Hot standby,Primary group\n"
-                                                    "A,10,B,\nB,,,\nC,20,,Pool\nD,,,Pool\nE,,,\n");
+                                                    "A,10,B,\nB,,,\nC,20,,Pool\nD,,,Pool\nE1,,,\n");
     static const bool expected[] = {false, true, false, true, false};
     cr_assert_eq(list->count, CS_LEN(expected));
     for (size_t i = 0; i < list->count; i++) {

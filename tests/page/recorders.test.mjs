@@ -87,6 +87,8 @@ test('a dropped camera report is counted, and its passwords are kept nowhere', (
     await changing(page, () => drop(page,
         { 'cameras.csv': 'Name,Channel,Password,RecorderName\nA,0,hunter2,R1\nB,0,hunter2,R1\nC,0,hunter2,R2\n' }));
     assert.deepEqual(await camerasOf(page), [2, 1]);
+    await changing(page, () => field(page, 'Paste rows from Excel').fill('R1\thunter2\t7\nR2\thunter2\t9'));
+    assert.deepEqual(await camerasOf(page), [7, 9]);
     await idle(page);
     const kept = await page.evaluate(async () => {
         const answer = request => new Promise(done => { request.onsuccess = () => done(request.result); });

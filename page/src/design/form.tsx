@@ -1,4 +1,5 @@
 /** The essentials of a design. Each field changes only what it names. */
+import { useRef } from 'preact/hooks';
 import { NumberField, TextField } from '../parts/field';
 import type { Cluster } from '../program/cluster';
 import type { Design } from '../state/scenario';
@@ -166,6 +167,10 @@ interface NodesProps {
 }
 
 function Nodes({ nodes, error, set }: NodesProps) {
+    const known = useRef(nodes); // also the names that a smaller number has dropped
+    if (!`${known.current},`.startsWith(`${nodes},`)) {
+        known.current = nodes;
+    }
     return (
         <>
             <Row label="Nodes">
@@ -177,7 +182,7 @@ function Nodes({ nodes, error, set }: NodesProps) {
                         value={nodes.split(',').length}
                         onChange={({ valueAsNumber }) => {
                             const count = Math.min(valueAsNumber || 0, MOST_NODES + 1);
-                            set({ nodes: withNodes(nodes, count) });
+                            set({ nodes: withNodes(known.current, count) });
                         }}
                     />
                 )}

@@ -19,6 +19,7 @@ struct placing {
     struct place *list;
     size_t count;
     struct place **of_server;
+    struct place *of_manager[2]; /* NULL: the table has none */
 };
 
 /* ---- The design's fault domains ---- */
@@ -100,6 +101,20 @@ static struct place *place_for(struct placing *p, enum cs_domain_type type, cons
     return it;
 }
 
+/* They count only if the design has no places yet, so that they rename and add none later. */
+static void list_managers(struct placing *p)
+{
+    const struct cs_recorder_list *list = p->plan->order.list;
+    const struct cs_design *design = p->edit->from;
+    const bool has_places = design->infrastructure.n_domains >
+                            cs_count_domains(design, CS_DOMAIN_HOST);
+    for (size_t i = 0; !has_places && i < list->n_managers; i++) {
+        const char *const *names = list->managers[i].names;
+        struct place *site = place_for(p, CS_DOMAIN_SITE, names[CS_LIST_SITE], NULL);
+        p->of_manager[i] = place_for(p, CS_DOMAIN_ROOM, names[CS_LIST_ROOM], site);
+    }
+}
+
 static void list_places(struct placing *p)
 {
     const struct cs_recorders_plan *plan = p->plan;
@@ -107,6 +122,7 @@ static void list_places(struct placing *p)
          i++) { /* first, as a room may be named like another's site */
         (void)place_for(p, CS_DOMAIN_SITE, plan->servers[i].row.names[CS_LIST_SITE], NULL);
     }
+    list_managers(p);
     for (size_t i = 0; i < plan->count; i++) {
         const struct cs_listed_server *row = &plan->servers[i].row;
         struct place *site = place_for(p, CS_DOMAIN_SITE, row->names[CS_LIST_SITE], NULL);
@@ -218,6 +234,12 @@ static void place_others(const struct placing *p, const struct place *main)
 {
     struct cs_edit *edit = p->edit;
     cJSON *storage = cs_json_member(edit->root, "Storage");
+    const struct place *second = edit->n_slots > 1 ? p->of_manager[1] : NULL;
+    const bool is_apart = second != NULL && second != main && edit->slots[1].host == NULL &&
+                          machine_named(edit, edit->slots[1].name) != NULL;
+    if (is_apart) {
+        put_into(edit, machine_named(edit, edit->slots[1].name), second->name);
+    }
     for (cJSON *it = cs_edit_first(edit->root, "FaultDomains"); it != NULL; it = it->next) {
         if (is_a(it, CS_DOMAIN_HOST) && text_of(it, "Parent") == NULL) {
             cs_edit_set(edit, it, "'Parent':$", main->name);
@@ -236,9 +258,15 @@ static void place_others(const struct placing *p, const struct place *main)
     if (storage != NULL && cs_json_member(storage, "Mirror") == NULL) {
         put_into(edit, storage, main->name);
     }
-    cs_text_printf(p->plan->notes,
-                   "The Management Server and the other servers are assumed to be in %s.\n",
-                   main->name);
+    cs_text_printf(
+        p->plan->notes,
+        p->of_manager[0] == NULL
+            ? "The Management Server and the other servers are assumed to be in %s.\n"
+            : "The Management Server is in %s. The other servers are assumed to be there.\n",
+        main->name);
+    if (is_apart) {
+        cs_text_printf(p->plan->notes, "Its second node is in %s.\n", second->name);
+    }
 }
 
 /* The rooms that the table gives no site are in the main one. */
@@ -286,7 +314,9 @@ static void add_domains(struct placing *p)
     if (around == NULL || is_a(around, CS_DOMAIN_HOST)) {
         site = is_mostly_placed(p, true) ? site : NULL;
         const struct place *room = largest(p, CS_DOMAIN_ROOM, site, false);
-        if (is_mostly_placed(p, false) && (room != NULL || site != NULL)) {
+        if (p->of_manager[0] != NULL) {
+            place_others(p, p->of_manager[0]);
+        } else if (is_mostly_placed(p, false) && (room != NULL || site != NULL)) {
             place_others(p, room != NULL ? room : site);
         }
     } else if (!is_a(around, CS_DOMAIN_SITE) && is_mostly_placed(p, true)) {
@@ -380,8 +410,11 @@ static bool has_branches(const struct placing *p)
 void cs_plan_places(struct cs_recorders_plan *plan)
 {
     struct cs_arena *arena = plan->edit->arena;
-    struct placing p = {plan, plan->edit, CS_NEW_ARRAY(arena, struct place, 2 * plan->count), 0,
-                        CS_NEW_ARRAY(arena, struct place *, plan->count)};
+    const size_t rows = plan->count + plan->order.list->n_managers;
+    struct placing p = {.plan = plan,
+                        .edit = plan->edit,
+                        .list = CS_NEW_ARRAY(arena, struct place, 2 * rows),
+                        .of_server = CS_NEW_ARRAY(arena, struct place *, plan->count)};
     list_places(&p);
     for (size_t i = 0; i < p.count; i++) {
         name_place(&p, &p.list[i]);

@@ -251,11 +251,12 @@ void cs_plan_servers(struct cs_recorders_plan *plan)
                           row->names[CS_LIST_HOT_STANDBY] != NULL ||
                           row->names[CS_LIST_PRIMARY] != NULL;
     }
-    for (const struct cs_planned_server *it = plan->servers; it < plan->servers + list->count;
-         it++) {
+    for (struct cs_planned_server *it = plan->servers; it < plan->servers + list->count; it++) {
         const char *hot = it->row.names[CS_LIST_HOT_STANDBY];
-        if (hot != NULL) {
-            struct cs_planned_server *standby = cs_planned_named(plan, hot);
+        struct cs_planned_server *standby = cs_planned_named(plan, hot);
+        if (standby != NULL && !standby->row.is_standby) { /* the design's has become a recorder */
+            it->row.names[CS_LIST_HOT_STANDBY] = NULL;
+        } else if (hot != NULL) {
             standby = standby != NULL ? standby : add_standby(plan, hot, it);
             standby->row.names[CS_LIST_PRIMARY] = NULL;
         }

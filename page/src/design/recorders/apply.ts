@@ -11,6 +11,7 @@ export type TableAnswer = Answer & { readonly isTable?: boolean };
 
 export const TABLE_FILES = '.csv,.tsv,.txt,.xlsx,.xlsm';
 const MOST_BYTES = 256 << 20;
+const ADD_TITLES = 'To read more, paste the rows with their titles, such as Room.';
 const TABLE = 'table';
 const RESULT = 'result.json';
 const ARGS = ['import', TABLE, '--design', DESIGN_FILE, '--out', RESULT, '--json'];
@@ -57,7 +58,10 @@ export async function applyPasted(program: Program, scenario: Scenario, text: st
     const answer = await applyTable(program, scenario, text);
     // Rows without titles that have another separator would be taken for names.
     const hasCells = text.includes('\t') || !/[,;|]/.test(text);
-    return 'scenario' in answer || answer.isTable || !hasCells
-        ? answer
-        : applyTable(program, scenario, `${guessedTitles(text)}\n${text}`);
+    if ('scenario' in answer || answer.isTable || !hasCells) {
+        return answer;
+    }
+    const guessed = await applyTable(program, scenario, `${guessedTitles(text)}\n${text}`);
+    const note = 'scenario' in guessed && guessed.note?.replace(/^Ignored .*/m, `$& ${ADD_TITLES}`);
+    return note ? { ...guessed, note } : guessed;
 }

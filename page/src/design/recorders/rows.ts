@@ -79,13 +79,12 @@ export function cellsOf(text: string): readonly (readonly string[])[] {
     return lines.map((line) => line.split('\t').map((cell) => cell.trim()));
 }
 
-/** Titles for rows that have none: name, room and cameras. A later text may be a password. */
+/** Titles for rows that have none: name and cameras. Other text may be a password. */
 export function guessedTitles(text: string): string {
     const [[, ...cells] = []] = cellsOf(text);
     const isNumber = (cell: string) => /^[\d., ']+$/.test(cell);
     const number = cells.findIndex(isNumber);
-    const title = (_: string, at: number) =>
-        at === number ? 'Cameras' : at === 0 ? 'Room' : `column ${at + 2}`;
+    const title = (_: string, at: number) => (at === number ? 'Cameras' : `column ${at + 2}`);
     return ['Recorder', ...cells.map(title)].join('\t');
 }
 
