@@ -93,9 +93,39 @@ static void set_hypervisor(struct cs_world *w)
     }
 }
 
+static void set_assumed_place(struct cs_world *w, const char *subject, const char *name, int domain)
+{
+    const struct cs_domain *it = domain == CS_NONE ? NULL
+                                                   : &w->design->infrastructure.domains[domain];
+    for (int i = 0; it != NULL && i < it->n_assumed; i++) {
+        if (cs_same_name(it->assumed[i], name)) {
+            cs_set_text(w, subject, "FaultDomain", it->name, CS_PROV_ASSUMED, w->design->file);
+            return;
+        }
+    }
+}
+
+static void set_assumed_places(struct cs_world *w)
+{
+    const struct cs_design *design = w->design;
+    const struct cs_infrastructure *all = &design->infrastructure;
+    for (int d = 0; d < all->n_domains; d++) {
+        set_assumed_place(w, w->names.domain[d], all->domains[d].name, all->domains[d].parent);
+    }
+    for (int n = 0; n < design->n_nodes; n++) {
+        set_assumed_place(w, w->names.node[n], design->nodes[n].name, cs_machine_domain(design, n));
+    }
+    for (int c = 0; c < design->n_computers; c++) {
+        set_assumed_place(w, w->names.computer[c], design->computers[c].name,
+                          cs_machine_domain(design, design->n_nodes + c));
+    }
+    set_assumed_place(w, w->names.target, design->storage, cs_storage_domain(design));
+}
+
 static void set_domains(struct cs_world *w)
 {
     const struct cs_infrastructure *all = &w->design->infrastructure;
+    set_assumed_places(w);
     for (int d = 0; d < all->n_domains; d++) {
         if (all->domains[d].capacity > 0) {
             cs_set_value(w, w->names.domain[d], "Capacity", all->domains[d].capacity, CS_PROV_GIVEN,

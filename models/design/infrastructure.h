@@ -30,6 +30,8 @@ struct cs_domain {
     int parent;      /* fault domain; CS_NONE */
     int capacity;    /* HOST: virtual machines that it can run, its own included; 0: any number */
     bool two_routes; /* SITE, ROOM: its links leave it on two independent routes */
+    const char **assumed; /* names of parts whose place is a guess, as long as they are in it */
+    int n_assumed;
 };
 
 enum cs_hypervisor_product { CS_HYPERVISOR_VSPHERE, CS_HYPERVISOR_HYPER_V, CS_HYPERVISORS };

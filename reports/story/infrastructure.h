@@ -30,12 +30,12 @@ struct cs_design_fact {
 };
 
 struct cs_design_facts {
-    struct cs_design_fact list[10];
+    struct cs_design_fact list[11];
     size_t count;
 };
 
-/* Hypervisor, mirror, switches, camera network, cameras, standbys, monitoring and preferred site.
- */
+/* Assumed places, preferred site, hypervisor, mirror, switches, camera network, cameras, standbys
+ * and monitoring. */
 struct cs_design_facts cs_infrastructure_facts(const struct cs_story *story);
 
 #endif

@@ -164,6 +164,33 @@ const char *cs_stated_text(const struct cs_story *story, const char *id, const c
                : text;
 }
 
+/* "N1, N2, storage Array in Hall; FOREC1 in Shop 1" */
+static const char *assumed_places_text(const struct cs_story *story)
+{
+    struct cs_few_names places = {0};
+    struct cs_map *seen = cs_map_new(story->arena, 0);
+    for (size_t i = 0; i < story->n_told; i++) {
+        const char *place = set_text(story, story->told[i].id, "FaultDomain");
+        if (place == NULL || cs_map_get(seen, place, strlen(place), 0) != 0) {
+            continue;
+        }
+        cs_map_put(seen, place, 1);
+        if (places.count >= CS_FEW_NAMES) {
+            cs_few_names_add(&places, place);
+            continue;
+        }
+        struct parts parts = no_parts(story);
+        for (size_t k = i; k < story->n_told; k++) {
+            if (cs_same_text(set_text(story, story->told[k].id, "FaultDomain"), place)) {
+                add_part(&parts, story->told[k].id);
+            }
+        }
+        cs_few_names_add(&places, FILLED(story, CS_T_FACT_ASSUMED_IN, {"names", parts_text(&parts)},
+                                         {"place", place}));
+    }
+    return cs_few_names_text(story, &places, "; ");
+}
+
 static const char *hypervisor_text(const struct cs_story *story)
 {
     const struct cs_told *told = cs_first_of_type(story, CS_PT_HYPERVISOR);
@@ -297,6 +324,7 @@ struct cs_design_facts cs_infrastructure_facts(const struct cs_story *story)
     struct cs_design_facts facts = {.count = 0};
     const struct cs_record *cameras = cs_next_link(story, NULL, story->cluster, "cameras-on", NULL);
     const char *action = set_text(story, cs_monitoring_id(story), "Action");
+    add_fact(&facts, CS_T_FACT_ASSUMED_PLACES, assumed_places_text(story));
     add_fact(&facts, CS_T_FACT_PREFERRED_SITE, set_text(story, story->cluster, "PreferredSite"));
     add_fact(&facts, CS_T_FACT_HYPERVISOR, hypervisor_text(story));
     add_fact(&facts, CS_T_FACT_MIRROR, mirror_text(story));

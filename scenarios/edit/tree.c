@@ -183,7 +183,7 @@ size_t cs_edit_uses(const cJSON *value, const char *name)
 {
     size_t count = cJSON_IsString(value) && cs_same_name(cs_text_at(value), name);
     for (const cJSON *it = value == NULL ? NULL : value->child; it != NULL; it = it->next) {
-        count += cs_edit_uses(it, name);
+        count += cs_same_name(it->string, "Assumed") ? 0 : cs_edit_uses(it, name);
     }
     return count;
 }

@@ -67,7 +67,7 @@ cJSON *cs_edit_first(const cJSON *object, const char *key);
 cJSON *cs_edit_named(const cJSON *object, const char *key, const char *name);
 void cs_edit_remove_named(cJSON *object, const char *key, const char *name);
 
-/* How many texts in the value, which may be NULL, are this name. */
+/* How many texts in the value, which may be NULL, are this name. Lists "Assumed" don't count. */
 size_t cs_edit_uses(const cJSON *value, const char *name);
 
 static inline bool cs_edit_mentions(const cJSON *value, const char *name)

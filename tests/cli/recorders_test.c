@@ -54,6 +54,24 @@ Test(recorders, a_table_states_no_editions)
     expect("cat r.md", 0, "Windows Server 2019 (assumed)");
 }
 
+Test(recorders, documents_say_which_places_the_table_did_not_give)
+{
+    const char *report = "@ run e.json --fault 'PowerLoss N1' --runs 1 --report r.md >o; cat r.md";
+    expect(
+        "printf 'Recorder,Room,Hot standby\\nR1,North,SB1\\nR2,South,\\nR3,South,\\n' >t.csv; " INIT
+        " >o 2>&1; cp d.json e.json",
+        0, "");
+    expect(report, 0, "| N1, N2, storage Array, BACKUP1 in South; SB1 in North |");
+
+    expect("@ run d.json --fault 'PowerLoss N1' --runs 1 --set 'Nodes[N2].FaultDomain=North' "
+           "--report r.md >o; cat r.md",
+           0, "| N1, storage Array, BACKUP1 in South; SB1 in North |");
+
+    expect("echo SB1,North, >>t.csv; @ import t.csv --design d.json -o e.json --force >o 2>&1", 0,
+           "");
+    expect(report, 0, "| N1, N2, storage Array, BACKUP1 in South |");
+}
+
 Test(recorders, a_head_office_with_forty_shops_keeps_its_servers_at_home)
 {
     expect(SHOPS INIT " --target 'Log in=server 5m' --target 'Recording=server 5m'", 0,

@@ -222,10 +222,24 @@ static void add_domain(const struct placing *p, const struct place *it)
 
 /* ---- The other servers ---- */
 
-static void put_into(struct cs_edit *edit, cJSON *part, const char *place)
+static void mark_assumed(struct cs_edit *edit, const char *name, const char *place)
 {
-    if (cs_json_member(part, "FaultDomain") == NULL) {
-        cs_edit_set(edit, part, "'FaultDomain':$", place);
+    cJSON *domain = domain_named(edit, place);
+    if (domain != NULL && name != NULL &&
+        !cs_edit_mentions(cs_json_member(domain, "Assumed"), name)) {
+        cs_edit_add(edit, domain, "Assumed", "$", name);
+    }
+}
+
+/* `key` is the part's member that names its place. A part that has one stays there. */
+static void put_into(struct cs_edit *edit, cJSON *part, const char *key, const char *place,
+                     bool is_assumed)
+{
+    if (cs_json_member(part, key) == NULL) {
+        cs_edit_set(edit, part, cs_arena_printf(edit->arena, "'%s':$", key), place);
+        if (is_assumed) {
+            mark_assumed(edit, text_of(part, "Name"), place);
+        }
     }
 }
 
@@ -238,25 +252,30 @@ static void place_others(const struct placing *p, const struct place *main)
     const bool is_apart = second != NULL && second != main && edit->slots[1].host == NULL &&
                           machine_named(edit, edit->slots[1].name) != NULL;
     if (is_apart) {
-        put_into(edit, machine_named(edit, edit->slots[1].name), second->name);
+        put_into(edit, machine_named(edit, edit->slots[1].name), "FaultDomain", second->name,
+                 false);
+    }
+    if (p->of_manager[0] != NULL && edit->n_slots > 0 &&
+        machine_named(edit, edit->slots[0].name) != NULL) {
+        put_into(edit, machine_named(edit, edit->slots[0].name), "FaultDomain", main->name, false);
     }
     for (cJSON *it = cs_edit_first(edit->root, "FaultDomains"); it != NULL; it = it->next) {
-        if (is_a(it, CS_DOMAIN_HOST) && text_of(it, "Parent") == NULL) {
-            cs_edit_set(edit, it, "'Parent':$", main->name);
+        if (is_a(it, CS_DOMAIN_HOST)) {
+            put_into(edit, it, "Parent", main->name, true);
         }
     }
     for (cJSON *it = cs_edit_first(edit->root, "Nodes"); it != NULL; it = it->next) {
-        put_into(edit, it, main->name);
+        put_into(edit, it, "FaultDomain", main->name, true);
     }
     for (int c = 0; c < edit->from->n_computers; c++) {
         const char *name = edit->from->computers[c].name;
         const struct cs_planned_server *server = cs_planned_named(p->plan, name);
         if (!cs_is_workstation(edit->from, c) && (server == NULL || server->row.row == 0)) {
-            put_into(edit, machine_named(edit, name), main->name);
+            put_into(edit, machine_named(edit, name), "FaultDomain", main->name, true);
         }
     }
     if (storage != NULL && cs_json_member(storage, "Mirror") == NULL) {
-        put_into(edit, storage, main->name);
+        put_into(edit, storage, "FaultDomain", main->name, true);
     }
     cs_text_printf(
         p->plan->notes,
@@ -274,7 +293,7 @@ static void place_rooms(const struct placing *p, const struct place *site)
 {
     for (cJSON *it = cs_edit_first(p->edit->root, "FaultDomains"); it != NULL; it = it->next) {
         if (!is_a(it, CS_DOMAIN_SITE) && text_of(it, "Parent") == NULL) {
-            cs_edit_set(p->edit, it, "'Parent':$", site->name);
+            put_into(p->edit, it, "Parent", site->name, true);
             cs_text_printf(p->plan->notes, "%s is assumed to be in %s.\n", text_of(it, "Name"),
                            site->name);
         }
@@ -375,11 +394,13 @@ static void place_servers(const struct placing *p)
         if (it->beside != NULL) {
             domain = it->beside->domain;
             beside[n_beside++] = name;
+            mark_assumed(edit, name, domain);
         } else if (domain == NULL && !has_column && it->component == CS_NONE &&
                    place_of_slot(edit, 0) != NULL) {
             const char *other = place_of_slot(edit, (int)(n_in_turn % 2));
             domain = other != NULL ? other : place_of_slot(edit, 0);
             in_turn[n_in_turn++] = name;
+            mark_assumed(edit, name, domain);
         } else if (domain == NULL && p->count > 0) {
             nowhere[n_nowhere++] = name;
         }
@@ -391,6 +412,32 @@ static void place_servers(const struct placing *p)
     cs_plan_note(plan, "Without a room, so placed in turn with the Management Server's nodes",
                  in_turn, n_in_turn);
     cs_plan_note(plan, "In no room or site, so they fail with none", nowhere, n_nowhere);
+}
+
+/* The places of the servers that the table places or removes are no longer assumed. */
+static void unmark_listed(const struct placing *p)
+{
+    const struct cs_design *design = p->edit->from;
+    for (int c = 0; c < design->n_components; c++) {
+        if (!cs_is_listable(design, c)) {
+            continue;
+        }
+        const char *name = design->computers[design->components[c].computer].name;
+        const struct cs_planned_server *server = cs_planned_named(p->plan, name);
+        if (server != NULL &&
+            (server->row.row == 0 || p->of_server[server - p->plan->servers] == NULL)) {
+            continue;
+        }
+        cJSON *domain = domain_named(p->edit, text_of(machine_named(p->edit, name), "FaultDomain"));
+        cJSON *it = cs_edit_first(domain, "Assumed");
+        while (it != NULL && !cs_same_name(cs_text_at(it), name)) {
+            it = it->next;
+        }
+        cJSON_Delete(cJSON_DetachItemViaPointer(cs_json_member(domain, "Assumed"), it));
+        if (cs_edit_first(domain, "Assumed") == NULL) {
+            cs_edit_remove(domain, "Assumed");
+        }
+    }
 }
 
 static bool has_branches(const struct placing *p)
@@ -420,6 +467,7 @@ void cs_plan_places(struct cs_recorders_plan *plan)
         name_place(&p, &p.list[i]);
     }
     add_domains(&p);
+    unmark_listed(&p);
     place_servers(&p);
     plan->has_branches = has_branches(&p);
 }

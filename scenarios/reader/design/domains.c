@@ -52,12 +52,27 @@ static void read_routes(struct cs_design_reader *d, const cJSON *item, struct cs
     }
 }
 
+/* The names are no references, so that a change can move or remove the parts. */
+static void read_assumed(struct cs_reader *reader, const cJSON *list, struct cs_domain *domain)
+{
+    if (list == NULL || !cs_is_list(reader, list, "names")) {
+        return;
+    }
+    domain->assumed = CS_NEW_ARRAY(reader->arena, const char *,
+                                   (size_t)cJSON_GetArraySize(list) + 1);
+    for (const cJSON *it = list->child; it != NULL; it = it->next) {
+        domain->n_assumed += cs_read_name(reader, it, &domain->assumed[domain->n_assumed]);
+    }
+}
+
 static void read_domain(struct cs_design_reader *d, const cJSON *item, struct cs_domain *domain)
 {
-    static const char *const allowed[] = {"Name", "Type", "Parent", "Capacity", "Routes"};
+    static const char *const allowed[] = {"Name",     "Type",   "Parent",
+                                          "Capacity", "Routes", "Assumed"};
     cs_check_members(d->reader, item, "a fault domain", allowed, CS_LEN(allowed));
     domain->type = read_type(d->reader, item);
     domain->parent = cs_read_domain(d, item, "Parent");
+    read_assumed(d->reader, cs_json_member(item, "Assumed"), domain);
     const cJSON *routes = cs_json_member(item, "Routes");
     if (routes != NULL) {
         read_routes(d, routes, domain);
