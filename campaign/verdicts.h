@@ -51,6 +51,11 @@ enum cs_sizing_standing {
     CS_STANDING_MISSED
 };
 
+static inline bool cs_is_met(enum cs_sizing_standing standing)
+{
+    return standing == CS_STANDING_MET || standing == CS_STANDING_MET_UNCERTAIN;
+}
+
 /* `service` may be NULL: it has no target then. */
 enum cs_sizing_standing cs_target_standing(const struct cs_sizing_service *service,
                                            enum cs_sizing_target_kind kind);

@@ -15,7 +15,15 @@ static const struct {
 const char *cs_say_other_architecture(const struct cs_assessment_summary *summary)
 {
     const struct cs_other_architecture *other = summary->assessment->architecture;
-    return other == NULL ? NULL : cs_doc_fixed(summary->words, reasons[other->reason].verdict);
+    if (other == NULL) {
+        return NULL;
+    }
+    const struct cs_price *price = &other->way.price;
+    const bool is_guess = other->reason == CS_OTHER_CHEAPER && price->unpriced > 0;
+    return cs_doc_fixed(summary->words, !is_guess ? reasons[other->reason].verdict
+                                        : price->purchases < other->present_price.purchases
+                                            ? CS_T_WAYS_OTHER_NEEDS_LESS
+                                            : CS_T_WAYS_OTHER_IS_UNPRICED);
 }
 
 static const char *say_total(const struct cs_document *words, const struct cs_price *price)

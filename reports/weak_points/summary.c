@@ -446,6 +446,37 @@ const char *cs_weak_say_loss(const struct cs_weak_words *words, const struct cs_
                        {"limit", cs_weak_span(words, loss->limit < CS_MS ? 0 : loss->limit)});
 }
 
+static bool misses_loss(const struct cs_weak_finding *finding, const struct cs_weak_loss *loss)
+{
+    for (size_t i = 0; finding->kind == CS_WEAK_SINGLE && i < finding->n_failures; i++) {
+        for (size_t k = 0; k < loss->n_missed_by; k++) {
+            if (cs_same_text(finding->failures[i]->title, loss->missed_by[k])) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* The text, and the rows whose outages lose too much. Lost backups have no rows. */
+static const char *with_rows(const struct cs_weak_summary *summary, const char *text,
+                             const struct cs_weak_loss *loss)
+{
+    const struct cs_weak_points *points = summary->points;
+    const struct cs_weak_row **rows = CS_NEW_ARRAY(summary->words.arena, const struct cs_weak_row *,
+                                                   points->n_findings + 1);
+    size_t count = 0;
+    for (size_t i = 0; loss->unstored != NULL && i < points->n_findings; i++) {
+        if (misses_loss(&points->findings[i], loss)) {
+            rows[count++] = &summary->rows[i];
+        }
+    }
+    return count == 0
+               ? text
+               : CS_WEAK_SAY(&summary->words, CS_T_WEAK_LOSS_ROWS, {"text", text},
+                             {"numbers", say_numbers(summary, rows, count, CS_T_WEAK_OTHER_ROWS)});
+}
+
 /* Adds the target for data loss that is missed by most, or else the first. */
 static void select_loss(struct cs_weak_summary *summary)
 {
@@ -455,7 +486,7 @@ static void select_loss(struct cs_weak_summary *summary)
         const struct cs_weak_loss *loss = &points->losses[i];
         worst = loss->most - loss->limit > worst->most - worst->limit ? loss : worst;
     }
-    const char *said = cs_weak_say_loss(&summary->words, worst);
+    const char *said = with_rows(summary, cs_weak_say_loss(&summary->words, worst), worst);
     if (worst->premise != NULL) {
         said = cs_arena_printf(summary->words.arena, "%s %s", said, worst->premise);
     }

@@ -116,8 +116,7 @@ struct cs_review_change cs_reviews_compare(struct cs_arena *arena, const struct 
             change.warnings[change.n_warnings++] = check->id;
             change.text = CS_FILLED(arena, cs_advice_language(),
                                     change.text == NULL ? CS_T_ADVICE_WARNS : CS_T_ADVICE_WARNS_TOO,
-                                    {"before", change.text}, {"found", finding->found},
-                                    {"check", check->id});
+                                    {"before", change.text}, {"found", finding->found});
         }
         change.adds_error = change.adds_error ||
                             (more[finding->check] > 0 && check->severity == CS_SEVERITY_ERROR);

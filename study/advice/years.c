@@ -53,7 +53,7 @@ struct advisor {
 static bool meets_availability(const struct cs_sizing_service *subject)
 {
     const enum cs_sizing_standing standing = cs_target_standing(subject, CS_SIZING_AVAILABILITY);
-    return standing == CS_STANDING_MET || standing == CS_STANDING_MET_UNCERTAIN;
+    return cs_is_met(standing);
 }
 
 static bool misses_availability(const struct cs_sizing_service *subject)
@@ -235,9 +235,6 @@ static bool sample(struct advisor *advisor, struct option *option)
         double more = downtime_of(&years, aim) - aim->sampled_us;
         if (option == NULL) {
             aim->sampled_us = downtime_of(&years, aim);
-        } else if (is_paired(aim, &years) && !has_classes(own->campaign, aim) &&
-                   !has_classes(years.campaign, aim)) {
-            option->gains[i] = gain_from(paired_difference(own, &years), aim);
         } else if (more < 0) {
             option->gains[i] = gain_from((struct cs_estimate){more, more, more, true}, aim);
         }

@@ -141,6 +141,11 @@ static struct cs_way_loss worst_loss(const struct cs_weak_search *search)
     return worst;
 }
 
+struct cs_way_loss cs_way_loss_of(struct cs_arena *arena, const struct cs_scenario *scenario)
+{
+    return worst_loss(cs_weak_search_begin(arena, scenario, 1));
+}
+
 /* ---- Single points of failure ---- */
 
 static bool is_hardware(const struct cs_weak_failure *failure)

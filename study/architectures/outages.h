@@ -12,4 +12,7 @@ CS_MUST_USE bool cs_way_find_outages(struct cs_arena *arena, const struct cs_sce
                                      const struct cs_subject *subject,
                                      const struct cs_workers *workers, struct cs_way *way);
 
+/* Only the loss, which needs no simulation. */
+struct cs_way_loss cs_way_loss_of(struct cs_arena *arena, const struct cs_scenario *scenario);
+
 #endif

@@ -3,6 +3,7 @@
 
 #include "reports/language/folders.h"
 #include "study/architectures/choice.h"
+#include "study/architectures/outages.h"
 
 struct finding {
     struct cs_arena *arena;
@@ -423,6 +424,7 @@ static const struct cs_other_architecture *describe(const struct finding *f,
     other->way.calm = cs_variant_story(
         f->arena,
         &(struct cs_variant){.scenario = it->evaluation->scenario, .until = CS_FIRST_FAULT});
+    other->way.loss = cs_way_loss_of(f->arena, it->evaluation->scenario);
     other->present_price = present->price;
     const struct cs_way_score score = cs_score_of(f->goals, other->way.standings);
     const bool meets_any = cs_count_standings(other->way.standings, f->goals->count,

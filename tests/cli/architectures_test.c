@@ -233,6 +233,13 @@ Test(architectures, assess_changes_it_if_nothing_else_meets_a_target)
     "--target 'Log in=99.975%' --forbid controller --forbid node --forbid switch --price "         \
     "'mirror=EUR 18,000' --set Assessment.Owned=true "
 
+Test(architectures, assess_names_the_risk_of_a_pair_and_guesses_no_cost)
+{
+    expect(CLUSTER ASSESS "--target 'Log in=99.96%' --width 900 >o; cat o", 0,
+           "Another architecture needs fewer purchases.");
+    expect("cat o", 0, "Failover pair: After a network failure, two servers can lead at once");
+}
+
 Test(architectures, assess_changes_it_if_that_is_cheaper)
 {
     expect(CLUSTER ASSESS MIRROR_ONLY "--price architecture:failover-pair=6000 " OTHER, 0,

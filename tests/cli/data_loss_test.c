@@ -87,6 +87,14 @@ Test(data_loss, weak_points_judges_it)
     expect(DESIGN("", ".") WEAK, 0, "no single failure loses more than 15 min");
 }
 
+Test(data_loss, weak_points_names_the_rows_that_lose_footage)
+{
+    expect("@ init design d.json --template xprotect --recording-servers 2 --target "
+           "'Recording=data loss 0s' >o; @ weak-points d.json --single-only --width 900 | "
+           "grep -c 'Data loss target missed.* See no. [0-9]'",
+           0, "1\n");
+}
+
 Test(data_loss, a_met_target_says_what_it_assumes_about_the_backups)
 {
     expect(DESIGN("", ".") WEAK, 0, "the design describes no site");

@@ -48,6 +48,32 @@ Test(recovery, a_slow_operator_misses_the_limit_by_a_known_time)
            "Missed: up to 1 h 1");
 }
 
+#define TWO_ROOMS                                                                                  \
+    "@ init design d.json --template xprotect --rooms 2 --sql availability-group --witness "       \
+    "file-share --witness-in A --recording-servers 2 --target Recording=99% --target "             \
+    "'Log in=room 10m' >o; "
+
+Test(recovery, the_longest_forced_recovery_does_not_depend_on_the_limit)
+{
+    expect(TWO_ROOMS
+           "for limit in 5m 10m 20m; do @ weak-points d.json --single-only --width 900 "
+           "--target \"Log in=room $limit\" | grep -o 'Missed: up to [^,]*'; done | uniq -c",
+           0, " 3 Missed: up to 4");
+}
+
+Test(recovery, compare_leads_with_the_target_that_only_one_design_meets)
+{
+    expect(TWO_ROOMS "@ assess d.json --years 100 --forbid architecture --save e.json >o; "
+                     "@ compare d.json e.json --years 1000 --width 900 >o; head -2 o",
+           0,
+           "is the only one that meets the target of log-in.\nB meets a target for log-in that A "
+           "misses: outages up to 10 min (room failure).");
+    expect("cat o", 0, "Choose design B");
+    expect("@ compare d.json e.json --years 1000 --width 900 --target 'Log in=99.999%' "
+           "--target 'Log in=room 10m'",
+           0, "Choose by the targets that each design meets");
+}
+
 Test(recovery, a_site_needs_a_domain_controller_of_its_own)
 {
 #define CONTROLLERS(site)                                                                          \
@@ -128,4 +154,12 @@ Test(recovery, a_node_without_a_vote_keeps_no_quorum)
     expect(RECOVERY_SITE("") "@ run d.json --fault 'PowerLoss N2' --set "
                              "'actions[+]={at:30m,do:PowerLoss,node:N1}'",
            0, "quorum");
+}
+
+Test(recovery, a_short_campaign_advises_on_each_missed_target)
+{
+    expect("@ init design d.json --template xprotect --sites 2 --witness cloud "
+           "--recording-servers 4 --target Recording=60s --target 'Log in=99.99%' >o; "
+           "@ campaign d.json --years 500 --details --width 900",
+           0, "Effect    Log in: ");
 }

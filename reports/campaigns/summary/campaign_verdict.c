@@ -225,7 +225,7 @@ static const char *say_others(const struct cs_document *words, const struct cs_s
         if (target.service == score->first.service && target.kind == score->first.kind) {
             continue;
         }
-        met += target.standing == CS_STANDING_MET || target.standing == CS_STANDING_MET_UNCERTAIN;
+        met += cs_is_met(target.standing);
         if (target.standing == CS_STANDING_MISSED) {
             const char *name = cs_service_label(words, target.service->subject);
             bool is_typed = cs_type_of_kind(target.kind) != CS_AFTER_OTHER;

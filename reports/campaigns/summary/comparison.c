@@ -11,22 +11,27 @@ enum { MOST_DESIGNS = 6 };
 
 /* ---- What is compared ---- */
 
-/* Whether one design meets the service's target for data loss, and another misses it. */
-static bool differ_in_loss(const struct cs_sizing_comparison *comparison, const char *subject)
+/* Whether one design meets a target of the service, and another misses it. */
+static bool differ_in_target(const struct cs_sizing_comparison *comparison, const char *subject)
 {
-    bool met = false, missed = false;
-    for (size_t i = 0; i < comparison->n_designs; i++) {
-        enum cs_sizing_standing standing = cs_target_standing(
-            cs_sizing_find(comparison->designs[i], subject), CS_SIZING_DATA_LOSS);
-        met = met || standing == CS_STANDING_MET;
-        missed = missed || standing == CS_STANDING_MISSED;
+    for (int kind = 0; kind < CS_SIZING_TARGET_KINDS; kind++) {
+        bool met = false, missed = false;
+        for (size_t i = 0; i < comparison->n_designs; i++) {
+            enum cs_sizing_standing standing = cs_target_standing(
+                cs_sizing_find(comparison->designs[i], subject), (enum cs_sizing_target_kind)kind);
+            met = met || cs_is_met(standing);
+            missed = missed || standing == CS_STANDING_MISSED;
+        }
+        if (met && missed) {
+            return true;
+        }
     }
-    return met && missed;
+    return false;
 }
 
-/* Lost data comes before the downtime of a service without targets. Else, if no design changes the
- * service that was asked for, the most important one that a design does change, provided that it is
- * more important. */
+/* A target that only some designs meet comes first. Else, if no design changes the service that was
+ * asked for, the most important one that a design does change, provided that it is more important.
+ */
 static const struct cs_sizing_difference *
 find_difference(const struct cs_sizing_comparison *comparison,
                 const struct cs_sizing_difference *asked)
@@ -34,9 +39,11 @@ find_difference(const struct cs_sizing_comparison *comparison,
     const struct cs_sizing *first = comparison->designs[0];
     const struct cs_sizing_difference *found = asked;
     double largest = INFINITY;
-    bool has_target = cs_worst_standing(cs_sizing_find(first, asked->subject)) != CS_STANDING_NONE;
-    for (size_t i = 0; !has_target && i < comparison->n_differences; i++) {
-        if (differ_in_loss(comparison, comparison->differences[i].subject)) {
+    if (differ_in_target(comparison, asked->subject)) {
+        return asked;
+    }
+    for (size_t i = 0; i < comparison->n_differences; i++) {
+        if (differ_in_target(comparison, comparison->differences[i].subject)) {
             return &comparison->differences[i];
         }
     }

@@ -35,6 +35,21 @@ static size_t only_one_meets(const struct cs_sizing_comparison *comparison, cons
     return only;
 }
 
+/* The first target that the design `side` of the pair (0: A) meets and the other misses; NULL. */
+static const char *say_target_won(const struct cs_document *words,
+                                  const struct cs_comparison_summary *summary, int side)
+{
+    for (size_t i = 0; i < summary->targets.count; i++) {
+        const struct cs_target_row *row = &summary->targets.list[i];
+        if (cs_is_met(row->standings[side]) && row->standings[!side] == CS_STANDING_MISSED) {
+            return CS_SAID(words, CS_T_FRONT_TARGET_WON, {"letter", summary->pair.letters[side]},
+                           {"other", summary->pair.letters[!side]}, {"name", row->name},
+                           {"target", row->target});
+        }
+    }
+    return NULL;
+}
+
 /* ---- The verdict ---- */
 
 /* Always of the other design against A, as the tables are. */
@@ -106,22 +121,25 @@ static struct cs_sizing_verdict find_verdict(const struct cs_document *words,
     const char *difference = say_difference(words, pair);
     const struct cs_close_call *close = &summary->close;
     const char *dependencies = say_dependencies(words, summary);
+    const bool explains_tie = is_tie && only == SIZE_MAX;
     const char *sentences[] = {
+        only == 0 && !is_tie ? NULL : say_target_won(words, summary, 0),
+        only == pair->rival && !is_tie ? NULL : say_target_won(words, summary, 1),
         close->has_third ? dependencies : NULL,
-        only != SIZE_MAX || close->has_third ? difference : NULL,
+        (only != SIZE_MAX && !is_tie) || close->has_third ? difference : NULL,
         pair->means == CS_MEANS_UNKNOWN ? summary->conclusion : NULL,
         !two && pair->means == CS_MEANS_LESS
             ? CS_SAID(words, CS_T_FRONT_BEST_OF,
                       {"count", cs_say_whole(words->arena, comparison->n_designs)})
             : NULL,
-        asked != pair->difference &&
+        asked != pair->difference && only == SIZE_MAX &&
                 !cs_is_significant(cs_sizing_means_of(comparison, asked, pair->rival))
             ? CS_SAID(words, CS_T_FRONT_NO_DIFFERENCE,
                       {"name", cs_service_label(words, asked->subject)})
             : NULL,
-        two && is_tie ? say_why_equal(words, pair) : NULL,
+        two && explains_tie ? say_why_equal(words, pair) : NULL,
         close->has_third ? NULL : dependencies,
-        is_tie && !cs_has_planned(comparison->designs, comparison->n_designs)
+        explains_tie && !cs_has_planned(comparison->designs, comparison->n_designs)
             ? cs_doc_fixed(words, CS_T_SIZE_FIRST_UNPLANNED)
             : NULL};
     struct cs_sizing_verdict verdict = {.headline = difference, .ink = CS_INK_BOLD};
@@ -199,6 +217,12 @@ static struct cs_sizing_recommendation choose(const struct cs_document *words,
     }
     if (summary->choice == SIZE_MAX) {
         const char *note = cs_join(words, advantages[0], " ", advantages[1]);
+        const char *won = cs_join(words, say_target_won(words, summary, 0), " ",
+                                  say_target_won(words, summary, 1));
+        if (won != NULL) {
+            return (struct cs_sizing_recommendation){
+                cs_doc_fixed(words, CS_T_FRONT_CHOOSE_BY_TARGETS), won, note == NULL ? "" : note};
+        }
         return (struct cs_sizing_recommendation){
             CS_SAID(words, CS_T_FRONT_CHOOSE_BY_COST, {"name", name}), say_effect(words, pair),
             note == NULL ? "" : note};
@@ -208,7 +232,7 @@ static struct cs_sizing_recommendation choose(const struct cs_document *words,
     bool is_in_pair = summary->choice == 0 || summary->choice == pair->rival;
     const char *against = advantages[summary->choice == 0];
     const char *letter = cs_design_letter(words->arena, summary->choice);
-    if (!is_in_pair) {
+    if (!is_in_pair || (against == NULL && !cs_is_significant(pair->means))) {
         return (struct cs_sizing_recommendation){
             CS_SAID(words, CS_T_FRONT_CHOOSE, {"letter", letter}), summary->verdict.headline,
             costs};
@@ -275,8 +299,9 @@ static void recommend(const struct cs_document *words, struct cs_comparison_summ
     list[summary->n_recommendations++] = choose(words, summary);
     list[0].note = add_prices(words, summary, list[0].note);
     bool is_about_pair = !summary->close.is_close &&
-                         (summary->choice == SIZE_MAX || summary->choice == 0 ||
-                          summary->choice == pair->rival);
+                         (summary->choice == SIZE_MAX ||
+                          (cs_is_significant(pair->means) &&
+                           (summary->choice == 0 || summary->choice == pair->rival)));
     if (is_reversed || (is_about_pair && summary->n_dependencies > 0 && dependency->matters)) {
         list[summary->n_recommendations++] = (struct cs_sizing_recommendation){
             CS_SAID(words, CS_T_FRONT_FIND_OUT, {"number", dependency->number}),

@@ -203,14 +203,16 @@ void cs_repaired_find(struct cs_arena *arena, const struct cs_weak_search *searc
         .repairs = {repairs[0], repairs[DRAWS / 2], repairs[DRAWS - DRAWS / 8], repairs[DRAWS - 1]},
         .reactions = {reactions[0], reactions[DRAWS / 2], reactions[DRAWS - 1]}};
     /* Most limits are below even the quickest repair. What the run adds to that may be less in
-     * another. */
+     * another. Of an outage that an operator ends by force, reports give the longest. */
     bool is_open = false;
     grid.at[0][0] = simulate(&grid, 0, 0, replication);
     for (size_t s = 0; s < search->n_services; s++) {
         outages[s].longest = grid.at[0][0][s];
         outages[s].in_time = 0.0;
-        is_open = is_open || (outages[s].limit > 0 && (outages[s].longest <= outages[s].limit ||
-                                                       repairs[0] <= outages[s].limit));
+        is_open = is_open ||
+                  (outages[s].limit > 0 &&
+                   (outages[s].longest <= outages[s].limit || repairs[0] <= outages[s].limit ||
+                    cs_has_task(outages[s].tasks, CS_TASK_FORCE_FAILOVER)));
     }
     if (!is_open) {
         return;

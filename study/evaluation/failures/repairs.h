@@ -24,7 +24,8 @@ struct cs_repaired {
     bool always_lasts; /* given: without a repair it lasts in every run, not only in some */
     double in_time;    /* the share of the draws that end it within the limit */
     cs_task_set tasks; /* that an operator does to end it */
-    cs_time longest;   /* if all of them do; else some time above the limit */
+    cs_time
+        longest; /* if all of them do, or a failover is forced; else some time above the limit */
 };
 
 /* Completes `outages`, which are by service of the search, with runs in the simulator's placement.
