@@ -19,6 +19,15 @@ const char *cs_doc_span(const struct cs_report *report, cs_time span)
     return cs_text_keep(report->story->arena, &text);
 }
 
+/* Whether these are the intervals of a partial loss, which ends only because all is lost. */
+static bool ends_in_whole_outage(const struct cs_report *report, const struct cs_served *served)
+{
+    const struct cs_served *whole = cs_served_find(report->outages, served->told->id);
+    return whole != NULL && whole->partial != NULL && whole->partial->time == served &&
+           cs_served_is_down(whole) &&
+           whole->outages[whole->n_outages - 1].from == served->outages[served->n_outages - 1].to;
+}
+
 const char *cs_doc_downtime(const struct cs_report *report, const struct cs_served *served)
 {
     if (served->n_outages == 0) {
@@ -31,6 +40,9 @@ const char *cs_doc_downtime(const struct cs_report *report, const struct cs_serv
                       {"span", cs_doc_span(report, first->from - cs_doc_fault_time(report))});
     }
     const char *span = cs_doc_span(report, served->total);
+    if (ends_in_whole_outage(report, served)) {
+        return FILLED(report, CS_T_FIRST_THEN_ALL, {"span", span});
+    }
     return cs_doc_is_still_out(served) ? FILLED(report, CS_T_FIRST_ONGOING, {"span", span}) : span;
 }
 

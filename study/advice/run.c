@@ -90,6 +90,23 @@ static void compare_verdicts(const struct cs_judgement *before, const struct cs_
     trial->spoils = worse;
 }
 
+/* A target counts as fixed only if other replications meet it, too. */
+static void confirm_fixes(const struct advisor *advisor, struct cs_trial *trial)
+{
+    const struct cs_run_options options = advisor->run->options;
+    for (uint32_t i = 0; trial->fixes > 0 && !trial->spoils && i < CS_ADVICE_RUNS; i++) {
+        if (i == options.replication) {
+            continue;
+        }
+        struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+        const struct cs_story *story = cs_trial_story(arena, trial->scenario, options, i);
+        struct cs_trial other = {0};
+        compare_verdicts(advisor->run->judgement, cs_oracle_judge(arena, story->trace), &other);
+        trial->fixes = !other.spoils && other.fixes < trial->fixes ? other.fixes : trial->fixes;
+        cs_arena_free(arena);
+    }
+}
+
 /* A job writes only to its own trial. One that saves nothing needs no verdicts. */
 static const void *run_trial(void *context, size_t job, struct cs_arena *arena)
 {
@@ -101,6 +118,7 @@ static const void *run_trial(void *context, size_t job, struct cs_arena *arena)
     trial->saved = advisor->total - add_up(advisor, story, trial->downtime);
     if (trial->saved > 0) {
         compare_verdicts(advisor->run->judgement, cs_oracle_judge(arena, story->trace), trial);
+        confirm_fixes(advisor, trial);
     }
     return NULL;
 }

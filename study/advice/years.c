@@ -52,8 +52,7 @@ struct advisor {
 
 static bool meets_availability(const struct cs_sizing_service *subject)
 {
-    const enum cs_sizing_standing standing = cs_target_standing(subject, CS_SIZING_AVAILABILITY);
-    return cs_is_met(standing);
+    return cs_is_met(cs_target_standing(subject, CS_SIZING_AVAILABILITY));
 }
 
 static bool misses_availability(const struct cs_sizing_service *subject)
@@ -267,7 +266,10 @@ static void compare_services(const struct advisor *advisor, struct cs_trial *tri
         const struct cs_sizing_service *after = cs_sizing_subject(trial->sizing, id);
         if (before != NULL && after != NULL) {
             trial->spoils = meets_availability(before) && misses_availability(after);
-            trial->fixes += misses_availability(before) && meets_availability(after);
+            for (enum cs_sizing_target_kind kind = 0; kind < CS_SIZING_TARGET_KINDS; kind++) {
+                trial->fixes += cs_target_standing(before, kind) == CS_STANDING_MISSED &&
+                                cs_is_met(cs_target_standing(after, kind));
+            }
         }
     }
 }

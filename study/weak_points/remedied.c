@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "models/design/design.h"
 #include "reports/language/numbers.h"
 #include "study/advice/trials.h"
 #include "study/evaluation/standings.h"
@@ -95,8 +96,19 @@ static const struct cs_weak_service *service_with(const struct cs_weak_search *s
 struct left {
     const struct cs_weak_failure *failure;
     const struct cs_weak_outage *outage; /* NULL: there is none */
-    bool missed;
+    cs_time missed;                      /* the limit that is exceeded; 0: none is */
 };
+
+/* The limit for the outage, or for the data that it keeps from being stored, which it exceeds. */
+static cs_time exceeded_limit(const struct cs_weak_outage *outage, enum cs_failure_type type)
+{
+    const struct cs_service_target *target = outage->service->target;
+    if (outage->missed || target == NULL) {
+        return outage->missed ? outage->limit : 0;
+    }
+    const cs_time limit = cs_unstored_limit(target, type);
+    return outage->longest > limit ? limit : 0;
+}
 
 static struct left left_of(struct counterparts row, const struct cs_weak_subject *subject,
                            const struct cs_weak_service *only)
@@ -113,7 +125,7 @@ static struct left left_of(struct counterparts row, const struct cs_weak_subject
                 left.failure = failure;
                 left.outage = it;
             }
-            left.missed = left.missed || it->missed;
+            left.missed = left.missed > 0 ? left.missed : exceeded_limit(it, failure->after);
         }
     }
     return left;
@@ -209,13 +221,13 @@ static const char *say_missed(struct cs_arena *arena, struct counterparts row)
     for (size_t i = 0; i < row.changed->n_subjects; i++) {
         const struct cs_weak_subject *subject = &row.changed->subjects[i];
         const struct left left = left_of(row, subject, NULL);
-        if (!left.missed) {
+        if (left.missed == 0) {
             continue;
         }
         const char *text = CS_FILLED(arena, language, CS_T_ADVICE_MISSED_BY,
                                      {"name", subject->short_name},
                                      {"after", say_outage(arena, left.outage)},
-                                     {"limit", cs_advice_span(&story, left.outage->limit)});
+                                     {"limit", cs_advice_span(&story, left.missed)});
         double per_year = missed_per_year(row, subject);
         if (per_year > 0.0) {
             text = CS_FILLED(arena, language, CS_T_ADVICE_MISSED_OFTEN, {"missed", text},

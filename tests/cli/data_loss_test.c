@@ -95,6 +95,18 @@ Test(data_loss, weak_points_names_the_rows_that_lose_footage)
            0, "1\n");
 }
 
+Test(data_loss, no_advice_promises_a_target_that_it_meets_only_by_luck)
+{
+    expect("@ init design d.json --template failover-pair --recording-servers 8 --hot-standbys 4 "
+           "--target 'Recording=data loss 30s after a server failure' >o; "
+           "@ run d.json --fault 'PowerLoss REC6' --runs 3 --width 900",
+           1, "Recommendation: Give each recording server a hot standby");
+    expect("@ weak-points d.json --single-only --width 900", 1,
+           "Add another failover recording server. A target stays missed.");
+    expect("@ campaign d.json --years 200 --report r.md >o; grep -A1 'Add another failover' r.md",
+           0, "The target is still missed.");
+}
+
 Test(data_loss, a_met_target_says_what_it_assumes_about_the_backups)
 {
     expect(DESIGN("", ".") WEAK, 0, "the design describes no site");

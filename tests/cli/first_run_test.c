@@ -132,8 +132,7 @@ Test(first_run, says_whether_the_recommendation_is_enough)
     struct outcome *outcome = shell(SIX_HOURS " --target 'Log in=8m; Events and alarms=2m; Mobile "
                                               "and web=8m' | tr -s '\\n ' ' '");
     cr_expect_not_null(strstr(outcome->out, "Recommendation: "), "%s", outcome->out);
-    cr_expect_not_null(strstr(outcome->out, " Fewer services then miss their targets."), "%s",
-                       outcome->out);
+    cr_expect_not_null(strstr(outcome->out, " Fewer targets are then missed."), "%s", outcome->out);
     free(outcome);
 }
 

@@ -72,6 +72,20 @@ Test(recorders, documents_say_which_places_the_table_did_not_give)
     expect(report, 0, "| N1, N2, storage Array, BACKUP1 in South |");
 }
 
+Test(recorders, results_name_the_worst_server_and_what_they_assume_of_cameras)
+{
+    expect(
+        "printf 'Recorder,Room,Hot standby\\nR1,North,SB1\\nR2,South,\\nR3,South,\\n' >t.csv; " INIT
+        " --target Recording=99.9% >o 2>&1; cp d.json e.json; "
+        "@ compare d.json e.json --years 100 --width 200",
+        0, "Recording (worst of 3)");
+    expect("@ run d.json --fault 'PowerLoss South' --runs 1 --width 200", 0, ", then all video");
+    expect("@ faults d.json --width 900", 0, "the cameras' network (assumed to be separate");
+    expect("@ faults d.json --set XProtect.CameraNetwork=Public >o && grep -c 'assumed to be "
+           "separate' o",
+           1, "0\n");
+}
+
 Test(recorders, a_head_office_with_forty_shops_keeps_its_servers_at_home)
 {
     expect(SHOPS INIT " --target 'Log in=server 5m' --target 'Recording=server 5m'", 0,

@@ -138,7 +138,9 @@ static const char *single_points(struct cell it)
 static const char *purchases(struct cell it)
 {
     const char *text = cs_say_upgrades(it.words, it.way->purchases, it.way->n_purchases, ", ");
-    return text != NULL ? text : cs_doc_fixed(it.words, CS_T_BUY_NOTHING);
+    return text != NULL ? text
+                        : cs_doc_fixed(it.words, it.way->price.purchases > 0 ? CS_T_BUY_CHANGES
+                                                                             : CS_T_BUY_NOTHING);
 }
 
 static const char *price(struct cell it)

@@ -35,7 +35,10 @@ const char *cs_say_so_many_targets(const struct cs_document *words, size_t count
 
 const char *cs_say_way_headline(const struct cs_document *words, const struct cs_architectures *all)
 {
-    const char *text = CS_SAID(words, all->choice->is_present ? CS_T_WAYS_KEEP : CS_T_WAYS_CHOOSE,
+    const enum cs_fixed_text keep = all->choice->n_improvements > 0 ? CS_T_WAYS_KEEP_CHANGED
+                                                                    : CS_T_WAYS_KEEP;
+    const char *text = CS_SAID(words, all->choice->is_present ? keep : CS_T_WAYS_CHOOSE,
+                               {"count", cs_doc_number(words, all->choice->n_improvements)},
                                {"name", cs_say_way(words, all->choice)});
     return all->choice->chance >= CS_CLEAR_CHOICE
                ? text

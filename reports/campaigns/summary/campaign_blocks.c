@@ -119,8 +119,9 @@ static void tell_advice(struct cs_document *document, const struct cs_sizing *si
 {
     size_t missed = 0;
     for (size_t i = 0; i < sizing->n_services; i++) {
-        missed += cs_target_standing(&sizing->services[i], CS_SIZING_AVAILABILITY) ==
-                  CS_STANDING_MISSED;
+        for (enum cs_sizing_target_kind kind = 0; kind < CS_SIZING_TARGET_KINDS; kind++) {
+            missed += cs_target_standing(&sizing->services[i], kind) == CS_STANDING_MISSED;
+        }
     }
     cs_summary_section(document, "advice", cs_doc_fixed(document, CS_T_ADVICE),
                        cs_doc_fixed(document, CS_T_FRONT_ADVICE_NOTE));

@@ -53,8 +53,9 @@ static void add_row(const struct cs_document *words, const struct cs_sizing *con
     if (worst_of(&row) == CS_STANDING_NONE) {
         return;
     }
-    const size_t servers = cs_sizing_servers_with_targets(owner_of(&row));
-    row.name = servers > owner_of(&row)->n_members
+    const struct cs_sizing_service *judged = cs_judged(owner_of(&row), kind);
+    const size_t servers = cs_sizing_servers_with_targets(judged);
+    row.name = servers > judged->n_members
                    ? cs_say_one_of(words, CS_T_FRONT_WORST_OF, owner_of(&row), servers)
                    : cs_service_label(words, subject);
     row.target = cs_say_demand(words, owner_of(&row), kind);
