@@ -59,10 +59,11 @@ Test(remedies, add_no_error_and_only_the_warnings_that_they_announce)
             "@ check d.json --json >before; jq -r '.changes[].id' l.json | while read -r id; do "
             "sets \"$id\" | xargs -r0 @ check d.json --json | jq -nr --arg id \"$id\" --slurpfile "
             "b before "
-            "--slurpfile l l.json 'input | ($l[0].changes[] | select(.id == $id).drawback) as "
-            "$said | "
+            "--slurpfile l l.json 'input as $after | ($l[0].changes[] | select(.id == $id) | "
+            "select(.drawback | contains(\"review then warns\")).announces) // [] | . as "
+            "$said | $after | "
             "[.findings[] | select(.severity != \"advice\").check] - [$b[0].findings[].check] | "
-            ".[] | select(. as $check | $said | contains($check) | not) | \"\\($id) \\(.)\"' 2>&1; "
+            ".[] | select(. as $check | $said | index($check) | not) | \"\\($id) \\(.)\"' 2>&1; "
             "done; jq '.changes | length > 3' l.json",
             WITH, designs[i]);
         expect(command, "true\n");
