@@ -191,6 +191,7 @@ struct cs_globals {
     bool pending;                /* the authority still arbitrates: roles are not moved */
     uint16_t news;               /* enum cs_news … */
     int16_t stale;               /* … and the component in w->stale; CS_NONE, CS_SEVERAL */
+    bool replicas_rest;          /* only XProtect has changed since a look at them found nothing */
     uint8_t cameras;             /* as cs_cameras_look saw them last */
     bool witness_failed;         /* the share or blob is gone */
     struct cs_votes shown_votes; /* as last emitted */

@@ -104,6 +104,16 @@ static void look_at_software(struct cs_world *w)
     }
 }
 
+/* Most events are those of XProtect's components, which replicas don't depend on. */
+static void look_at_replicas(struct cs_world *w)
+{
+    if (w->design->sql.n_groups > 0 && (w->eager || !w->g->replicas_rest)) {
+        const uint64_t told = w->kernel.state->seq;
+        cs_availability_look(w);
+        w->g->replicas_rest = w->kernel.state->seq == told && (w->g->news & CS_NEWS_OF_SQL) == 0;
+    }
+}
+
 void cs_world_step(struct cs_world *w, const struct cs_due_event *event)
 {
     if (w->tracer != NULL) {
@@ -111,14 +121,15 @@ void cs_world_step(struct cs_world *w, const struct cs_due_event *event)
     }
     uint64_t told = w->kernel.state->seq;
     cs_casts_deliver(w, event);
+    w->g->replicas_rest &= event->cast == CS_CAST_COPY &&
+                           (w->g->news & (CS_NEWS_MEMBERS | CS_NEWS_ROLES | CS_NEWS_NAMES |
+                                          CS_NEWS_OF_SQL)) == 0;
     if ((w->g->news & CS_NEWS_ROW) != 0) {
         look_at_cluster(w);
     }
     if (w->kernel.state->seq != told) { /* software follows from all of this */
         cs_because(&w->kernel, told + 1);
-        if (w->design->sql.n_groups > 0) {
-            cs_availability_look(w);
-        }
+        look_at_replicas(w);
         if (w->design->pair.present) {
             cs_pair_look(w);
         }

@@ -117,8 +117,13 @@ struct cs_design_review *cs_design_review_of(struct cs_arena *arena, const struc
     add_gaps(arena, result, review, checks);
     for (size_t i = 0; i < review->n_assumed; i++) {
         const struct cs_assumed_number *value = &review->assumed[i];
-        result->assumed[i] = (struct cs_design_value){value->subject, value->name, value->value,
-                                                      value->source};
+        struct cs_text text = {0};
+        if (value->dist != NULL) {
+            cs_text_dist(&text, value->dist);
+        }
+        result->assumed[i] = (struct cs_design_value){
+            value->subject, value->name,
+            value->dist != NULL ? cs_text_keep(arena, &text) : value->value, value->source};
     }
     return result;
 }

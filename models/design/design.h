@@ -160,6 +160,7 @@ struct cs_computer {
     int network; /* that it is on; CS_NONE when the design has no network with Role 3 */
     const char *address, *domain; /* NULL when not given */
     const char *full_name;        /* as of a node */
+    uint32_t address_number; /* of `address` */
     bool domain_controller, dns_server;
     struct cs_duration *timings;
 };

@@ -46,12 +46,15 @@ struct cs_finding {
 /* An assumed value: neither documented nor set by the design. */
 struct cs_assumed_number {
     const char *subject, *name, *value, *source;
+    const struct cs_dist
+        *dist; /* in place of `value`: a search reviews many designs, and prints few */
 };
 
 /* The result of a review. */
 struct cs_review {
     struct cs_arena *arena;
-    const char *file, *title; /* the design's; the title may be NULL */
+    const char *file, *title;       /* the design's; the title may be NULL */
+    const struct cs_design *design; /* NULL: the loader objects to it, so it can't be simulated */
     struct cs_finding *findings, **end;
     const struct cs_finding **sorted; /* by severity, impact and place */
     size_t n_findings;

@@ -151,15 +151,8 @@ void cs_check_names(struct cs_checking *c)
 
 /* ---- Assumed ---- */
 
-static const char *value_text(struct cs_checking *c, const struct cs_dist *dist)
-{
-    struct cs_text text = {0};
-    cs_text_dist(&text, dist);
-    return cs_text_keep(c->arena, &text);
-}
-
 static void add_assumed(struct cs_checking *c, const char *subject, const char *name,
-                        const char *value, const char *source)
+                        const char *value, const struct cs_dist *dist, const char *source)
 {
     struct cs_review *review = c->review;
     size_t n = review->n_assumed;
@@ -171,7 +164,8 @@ static void add_assumed(struct cs_checking *c, const char *subject, const char *
         }
         review->assumed = more;
     }
-    review->assumed[review->n_assumed++] = (struct cs_assumed_number){subject, name, value, source};
+    review->assumed[review->n_assumed++] = (struct cs_assumed_number){subject, name, value, source,
+                                                                      dist};
 }
 
 /* Adds what is assumed of the entity's properties and durations; either array may be NULL. */
@@ -189,13 +183,12 @@ static void collect_assumed(struct cs_checking *c, const char *subject, enum cs_
                                            c->arena, "%s",
                                            cs_duration_text(props[i].value, text, sizeof text))
                                      : cs_arena_printf(c->arena, "%lld", (long long)props[i].value);
-        add_assumed(c, subject, cs_props[i].name, value, props[i].source);
+        add_assumed(c, subject, cs_props[i].name, value, NULL, props[i].source);
     }
     for (int i = 0; timings != NULL && i < CS_TIMINGS; i++) {
         if (cs_timings[i].scope == scope && timings[i].provenance == CS_PROV_ASSUMED &&
             timings[i].source != NULL) {
-            add_assumed(c, subject, cs_timings[i].name, value_text(c, &timings[i].dist),
-                        timings[i].source);
+            add_assumed(c, subject, cs_timings[i].name, NULL, &timings[i].dist, timings[i].source);
         }
     }
 }
@@ -217,8 +210,8 @@ static void collect_infrastructure(struct cs_checking *c)
     for (size_t i = 0; i < CS_LEN(times); i++) {
         const struct cs_duration *it = times[i].used ? &all->timings[times[i].timing] : NULL;
         if (it != NULL && it->provenance == CS_PROV_ASSUMED) {
-            add_assumed(c, times[i].subject, cs_timings[times[i].timing].name,
-                        value_text(c, &it->dist), it->source);
+            add_assumed(c, times[i].subject, cs_timings[times[i].timing].name, NULL, &it->dist,
+                        it->source);
         }
     }
 }

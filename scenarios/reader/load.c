@@ -466,6 +466,8 @@ struct cs_loaded cs_load(struct cs_arena *arena, const struct cs_load_request *r
         loaded = load_root(&load, root, file);
     }
     if (load.options->review != NULL && loaded.design != NULL && !cs_diags_any(diags)) {
+        load.options->review->design = load.options->review->findings == NULL ? loaded.design
+                                                                              : NULL;
         review(&load, root, loaded.design);
     }
     if (request->fingerprint != NULL && loaded.design != NULL) {

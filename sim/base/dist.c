@@ -467,3 +467,31 @@ void cs_text_dist(struct cs_text *out, const struct cs_dist *dist)
     put_arguments(out, dist);
     cs_text_puts(out, name != NULL ? ")" : "");
 }
+
+static uint64_t fold(uint64_t hash, int64_t value)
+{
+    hash = (hash ^ (uint64_t)value) * UINT64_C(0x9E3779B97F4A7C15) + 1;
+    return hash ^ hash >> 32;
+}
+
+static uint64_t fold_own(uint64_t hash, const struct cs_dist *dist)
+{
+    const int64_t members[] = {dist->family, dist->a,         dist->b,
+                               dist->c,      dist->shape_ppm, dist->count};
+    for (size_t i = 0; i < CS_LEN(members); i++) {
+        hash = fold(hash, members[i]);
+    }
+    for (int i = 0; dist->family == CS_DIST_EMPIRICAL && i < dist->count; i++) {
+        hash = fold(hash, dist->values[i]);
+    }
+    return hash;
+}
+
+uint64_t cs_dist_hash(uint64_t hash, const struct cs_dist *dist)
+{
+    hash = fold_own(hash, dist);
+    for (int i = 0; dist->family == CS_DIST_MIXTURE && i < dist->count; i++) {
+        hash = cs_dist_hash(fold(hash, dist->parts[i].weight_ppm), &dist->parts[i].dist);
+    }
+    return hash;
+}

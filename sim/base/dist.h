@@ -73,4 +73,7 @@ cs_time cs_dist_most(const struct cs_dist *dist);
 /* Adds the distribution as designs write it: "90s", "uniform(10s, 20s)", "weibull(1.5, 5y)". */
 void cs_text_dist(struct cs_text *out, const struct cs_dist *dist);
 
+/* Folds the distribution into `hash`. Equal distributions change it alike, on every platform. */
+uint64_t cs_dist_hash(uint64_t hash, const struct cs_dist *dist);
+
 #endif

@@ -89,16 +89,14 @@ struct cs_changes cs_least_edition(struct cs_arena *arena, const struct cs_sourc
     static const enum cs_edition editions[] = {CS_EDITION_EXPRESS, CS_EDITION_STANDARD};
     struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
     const struct cs_review *own = cs_source_review(scratch, source, changes, NULL);
-    const struct cs_design *design = cs_source_design(scratch, source, changes, NULL);
     struct cs_changes found = CS_NO_CHANGES;
     for (size_t i = is_large(original); !original->wishes.is_owned && i < CS_LEN(editions); i++) {
         const struct cs_change change = {"SqlServer.Edition", cs_edition_name(editions[i])};
         const struct cs_changes tried = {CS_COPY_ARRAY(arena, &change, 1), 1};
         const struct cs_changes all = cs_changes_joined(scratch, changes, tried);
         const struct cs_review *review = cs_source_review(scratch, source, all, NULL);
-        if (review != NULL && cs_new_error(own, review) == NULL &&
-            cs_source_design(scratch, source, all, NULL) != NULL) {
-            found = licence_of(design) != (int)editions[i] ? tried : found;
+        if (review != NULL && cs_new_error(own, review) == NULL && review->design != NULL) {
+            found = licence_of(own->design) != (int)editions[i] ? tried : found;
             break;
         }
     }

@@ -56,11 +56,10 @@ static bool is_eligible(const struct cs_search *search, struct cs_changes change
 {
     const struct cs_source *source = search->upgrades->source;
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
-    const struct cs_design *design = cs_source_design(arena, source, changes, NULL);
-    const struct cs_review *review = design == NULL || cs_spares_witness(search->design, design)
-                                         ? NULL
-                                         : cs_source_review(arena, source, changes, NULL);
-    const bool is = review != NULL && cs_new_error(search->review, review) == NULL &&
+    const struct cs_review *review = cs_source_review(arena, source, changes, NULL);
+    const bool is = review != NULL && review->design != NULL &&
+                    !cs_spares_witness(search->design, review->design) &&
+                    cs_new_error(search->review, review) == NULL &&
                     (!has_users || has_services(arena, search, changes));
     cs_arena_free(arena);
     return is;

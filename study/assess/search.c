@@ -3,6 +3,7 @@
 
 #include <math.h>
 
+#include "scenarios/check/check.h"
 #include "study/assess/choice.h"
 #include "study/assess/progress.h"
 #include "study/evaluation/remembered.h"
@@ -44,10 +45,10 @@ struct cs_search *cs_search_new(struct cs_arena *arena, const struct cs_evaluato
         .arena = arena,
         .evaluator = evaluator,
         .upgrades = upgrades,
-        .design = cs_source_design(arena, upgrades->source, CS_NO_CHANGES, NULL),
         .review = cs_source_review(arena, upgrades->source, CS_NO_CHANGES, NULL),
         .factors = CS_NEW_ARRAY(arena, double, evaluator->goals.n_subjects + 1)};
-    CS_ASSERT(search->design != NULL && search->review != NULL);
+    CS_ASSERT(search->review != NULL && search->review->design != NULL);
+    search->design = search->review->design;
     search->workers = evaluator->plan.workers;
     search->serial = cs_serial_workers;
     search->serial.memo = search->workers.memo = cs_memo_of_design(evaluator->plan.workers.memo,

@@ -64,7 +64,7 @@ static bool add_remedy(const struct listing *listing, const struct cs_candidate 
     const struct cs_review *changed = cs_source_review(scratch, listing->source, changes, NULL);
     const struct cs_review_change review = cs_reviews_compare(e->arena, e->review, changed);
     const char *flaw = flaw_removed(e->review, changed);
-    bool loads = cs_source_design(scratch, listing->source, changes, NULL) != NULL;
+    const bool loads = changed != NULL && changed->design != NULL;
     cs_arena_free(scratch);
     if (review.adds_error || !loads) {
         return false;

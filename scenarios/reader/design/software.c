@@ -37,7 +37,7 @@ static const char *holder_of(const struct cs_design *design, const struct cs_com
     }
     for (const struct cs_computer *other = design->computers; other < computer; other++) {
         if (other->address != NULL && other->network == computer->network &&
-            cs_address_number(other->address) == number) {
+            other->address_number == number) {
             return other->name;
         }
     }
@@ -58,6 +58,7 @@ static void read_computer_place(struct cs_design_reader *d, const cJSON *item,
         computer->network == CS_NONE) {
         return;
     }
+    computer->address_number = number;
     const struct cs_network *on = &d->design->networks[computer->network];
     if (!cs_in_subnet(on, number)) {
         cs_objection(reader, CS_K_NET_ADDRESS_OUTSIDE, address,

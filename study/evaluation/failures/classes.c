@@ -16,9 +16,11 @@ struct described {
 
 static void add_timings(struct cs_text *text, const struct cs_duration *timings)
 {
+    uint64_t hash = 0;
     for (int i = 0; timings != NULL && i < CS_TIMINGS; i++) {
-        cs_text_dist(text, &timings[i].dist);
+        hash = cs_dist_hash(hash, &timings[i].dist);
     }
+    cs_text_printf(text, " %" PRIx64, hash);
 }
 
 static void add_target(struct cs_text *text, const struct cs_design *design, const char *component)
@@ -65,11 +67,10 @@ static void describe_rates(const struct cs_design *design, struct described *all
         for (int i = 0; i < hazard->n_strikes && !hazard->never; i++) {
             int computer = cs_computer_struck(design, &hazard->steps[i]);
             if (computer != CS_NONE) {
-                struct cs_text *text = &all[computer].text;
-                cs_text_printf(text, "|%d %d %s", hazard->kind, hazard->crew,
-                               hazard->kind == CS_NONE ? hazard->name : "");
-                cs_text_dist(text, &hazard->every.dist);
-                cs_text_dist(text, &hazard->repair.dist);
+                cs_text_printf(
+                    &all[computer].text, "|%d %d %s %" PRIx64, hazard->kind, hazard->crew,
+                    hazard->kind == CS_NONE ? hazard->name : "",
+                    cs_dist_hash(cs_dist_hash(0, &hazard->every.dist), &hazard->repair.dist));
             }
         }
     }
