@@ -361,7 +361,7 @@ static void node_state(struct cs_observed *world, const struct cs_record *record
             cs_told_mended(world, world->subject, CS_OW_SERVICE);
         }
     } else if (world->subject.type == CS_OW_DRAIN) {
-        node->drain = to, node->drain_since = t, node->drain_seq = record->seq;
+        node->drain = to;
     } else if (world->subject.type == CS_OW_STATUS) {
         cs_time lasts = CS_SECOND * cs_told_prop(world, &world->cluster, CS_OWP_QuarantineDuration);
         node->status = to;

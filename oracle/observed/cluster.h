@@ -179,9 +179,9 @@ struct cs_ow_node {
     const char *name;
     int64_t id;
     enum cs_ow_state host, service, state, drain, status;
-    cs_time host_since, service_since, state_since, drain_since;
+    cs_time host_since, service_since, state_since;
     cs_time quarantined_until; /* by the duration that held when it began */
-    uint64_t host_seq, service_seq, state_seq, drain_seq;
+    uint64_t host_seq, service_seq, state_seq;
     uint64_t left_seq;    /* the last record by which it was active no longer; 0: none */
     int vote;             /* -1 = not said */
     int view;             /* -1 = in none */
@@ -374,7 +374,6 @@ struct cs_ow_copy {
     cs_time since;
     uint64_t seq;
     const char *address; /* ManagementServerAddress */
-    cs_time address_since;
 };
 
 /* What protects the data of the Identity Provider. */
