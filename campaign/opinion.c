@@ -472,7 +472,9 @@ bool cs_campaign_judge(struct cs_arena *arena, const struct cs_campaign *campaig
     struct opinion o = {
         .arena = arena,
         .campaign = campaign,
-        .states = cs_states_ask(arena, campaign, options->depth, options->draws),
+        .states = options->states != NULL
+                      ? options->states
+                      : cs_states_ask(arena, campaign, options->depth, options->draws),
     };
     if (o.states == NULL) {
         return true;

@@ -16,6 +16,11 @@ const struct cs_service_target *cs_target_of(const struct cs_design *design, con
     return NULL;
 }
 
+bool cs_lacks_camera_network(const struct cs_design *design, const char *subject)
+{
+    return !design->xprotect.has_camera_network && cs_client_of(subject) == CS_CLIENT_RECORDING;
+}
+
 void cs_targets_measure(struct cs_arena *arena, const struct cs_design *design,
                         struct cs_measures *measures)
 {
@@ -96,7 +101,10 @@ void cs_target_split(const struct cs_campaign *campaign, const struct cs_service
     own->is_split = true;
     own->untested = own->limits;
     for (int h = 0; h < design->n_hazards; h++) {
-        if (!design->hazards[h].never) {
+        const bool is_vacuous = campaign->measures->types[h] == CS_AFTER_NETWORK &&
+                                from->too_long_after[CS_AFTER_NETWORK] == 0 &&
+                                cs_lacks_camera_network(design, target->subject);
+        if (!design->hazards[h].never && !is_vacuous) {
             own->untested &= ~(1U << cs_outage_limit_type(target, campaign->measures->types[h]));
         }
     }

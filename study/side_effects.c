@@ -455,12 +455,14 @@ static const struct cs_scenario *without_targets(struct cs_arena *arena,
     return copy;
 }
 
+/* NULL for a design that fails in a loop: its runs take long, and are cut off. */
 static const struct cs_causes *downtimes_of(struct cs_arena *arena, const struct cs_goals *goals,
                                             const struct cs_scenario *scenario)
 {
-    return cs_causes_in_table(
-        arena, goals,
-        cs_table_screen(arena, without_targets(arena, scenario), (struct cs_screening){true, 0}));
+    const struct cs_weak_search *table = cs_table_screen(
+        arena, without_targets(arena, scenario),
+        (struct cs_screening){.has_downtime = true, .may_give_up = true});
+    return table == NULL ? NULL : cs_causes_in_table(arena, goals, table);
 }
 
 /* A sentence about the first subject that has more downtime a year with the change, by a tenth and
@@ -471,13 +473,16 @@ static const char *say_cost(struct cs_side_effect_tests *tests, const struct cha
     if (tests->downtimes == NULL) {
         tests->goals = cs_goals_of(tests->arena,
                                    without_targets(tests->arena, &tests->baseline.scenario));
-        tests->downtimes = cs_causes_copy(
-            tests->arena, &tests->goals,
-            downtimes_of(changed->arena, &tests->goals, &tests->baseline.scenario));
+        const struct cs_causes *own = downtimes_of(changed->arena, &tests->goals,
+                                                   &tests->baseline.scenario);
+        if (own == NULL) {
+            return NULL;
+        }
+        tests->downtimes = cs_causes_copy(tests->arena, &tests->goals, own);
     }
     const struct cs_causes *after = downtimes_of(changed->arena, &tests->goals,
                                                  &changed->bench.scenario);
-    for (size_t s = 0; s < tests->goals.n_subjects; s++) {
+    for (size_t s = 0; after != NULL && s < tests->goals.n_subjects; s++) {
         const double before = tests->downtimes[s].downtime_us.value;
         const double more = after[s].downtime_us.value - before;
         if (more >= (double)CS_MINUTE && more >= before / SHARE) {

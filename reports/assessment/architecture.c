@@ -9,21 +9,14 @@ static const struct {
 } reasons[CS_OTHER_REASONS] = {
     [CS_OTHER_MEETS_MORE] = {"meets more", CS_T_WAYS_OTHER_IS_BETTER, CS_T_WAYS_OTHER_BETTER},
     [CS_OTHER_CHEAPER] = {"cheaper", CS_T_WAYS_OTHER_IS_CHEAPER, CS_T_WAYS_OTHER_CHEAPER},
+    [CS_OTHER_SMALLER] = {"cheaper", CS_T_WAYS_OTHER_NEEDS_LESS, CS_T_WAYS_OTHER_CHEAPER},
     [CS_OTHER_CLOSER] = {"closer", CS_T_WAYS_OTHER_IS_CLOSER, CS_T_WAYS_OTHER_CLOSER},
-    [CS_OTHER_UNPRICED] = {"unpriced", CS_T_WAYS_OTHER_IS_UNPRICED, CS_T_WAYS_OTHER_UNPRICED}};
+    [CS_OTHER_UNPRICED] = {"unpriced", CS_T_WAYS_OTHER_IS_UNPRICED, CS_T_WAYS_OTHER_CHEAPER}};
 
 const char *cs_say_other_architecture(const struct cs_assessment_summary *summary)
 {
     const struct cs_other_architecture *other = summary->assessment->architecture;
-    if (other == NULL) {
-        return NULL;
-    }
-    const struct cs_price *price = &other->way.price;
-    const bool is_guess = other->reason == CS_OTHER_CHEAPER && price->unpriced > 0;
-    return cs_doc_fixed(summary->words, !is_guess ? reasons[other->reason].verdict
-                                        : price->purchases < other->present_price.purchases
-                                            ? CS_T_WAYS_OTHER_NEEDS_LESS
-                                            : CS_T_WAYS_OTHER_IS_UNPRICED);
+    return other == NULL ? NULL : cs_doc_fixed(summary->words, reasons[other->reason].verdict);
 }
 
 static const char *say_total(const struct cs_document *words, const struct cs_price *price)
@@ -41,7 +34,7 @@ static const char *say_headline(const struct cs_document *words,
                    {"name", cs_doc_sentence(words, cs_say_way(words, &other->way))},
                    {"targets", cs_say_so_many_targets(words, met, cs_count_targets(assessment))},
                    {"price", say_total(words, &other->way.price)},
-                   {"other", say_total(words, &other->present_price)});
+                   {"other", say_total(words, &other->present.price)});
 }
 
 struct cs_alternative cs_other_architecture_row(const struct cs_assessment_summary *summary)
@@ -52,8 +45,10 @@ struct cs_alternative cs_other_architecture_row(const struct cs_assessment_summa
         CS_SAID(words, CS_T_WAYS_OTHER_INSTEAD,
                 {"name", cs_doc_sentence(words, cs_say_way(words, &other->way))}),
         cs_say_met(summary, other->way.standings),
-        CS_SAID(words, CS_T_WAYS_OTHER_AGAINST, {"price", say_total(words, &other->way.price)},
-                {"other", say_total(words, &other->present_price)})};
+        CS_SAID(words,
+                other->changes_edition ? CS_T_WAYS_OTHER_AGAINST_EDITION : CS_T_WAYS_OTHER_AGAINST,
+                {"edition", other->present.edition}, {"price", say_total(words, &other->way.price)},
+                {"other", say_total(words, &other->present.price)})};
 }
 
 static const char *say_risks(const struct cs_document *words,
@@ -77,16 +72,6 @@ const char *cs_say_other_risks(const struct cs_assessment_summary *summary)
                          : CS_SAID(words, CS_T_WAYS_TITLED, {"name", title}, {"value", risks});
 }
 
-static const char *say_needs(const struct cs_document *words, const struct cs_way *way)
-{
-    const char *purchases = cs_say_upgrades(words, way->purchases, way->n_purchases, ", ");
-    const char *changes = cs_say_upgrades(words, way->improvements, way->n_improvements, "; ");
-    return cs_join(
-        words,
-        purchases == NULL ? NULL : CS_SAID(words, CS_T_WAYS_OTHER_NEEDS, {"list", purchases}), " ",
-        changes == NULL ? NULL : CS_SAID(words, CS_T_WAYS_OTHER_CHANGES, {"list", changes}));
-}
-
 void cs_assessment_add_architecture(const struct cs_assessment_layout *layout)
 {
     struct cs_document *document = layout->document;
@@ -101,9 +86,7 @@ void cs_assessment_add_architecture(const struct cs_assessment_layout *layout)
         {cs_doc_fixed(document, CS_T_WAYS_OTHER_PRESENT), CS_ALIGN_START, 1},
         {cs_doc_fixed(document, way->type->title), CS_ALIGN_START, 1}};
     cs_doc_section(document, "architecture", CS_T_WAYS_OTHER);
-    cs_doc_text(
-        document, CS_INK_PLAIN,
-        cs_join(document, cs_say_way_description(document, way), " ", say_needs(document, way)));
+    cs_doc_text(document, CS_INK_PLAIN, cs_say_way_description(document, way));
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t g = 0; g < assessment->n_goals; g++) {
         const struct cs_goal *goal = &assessment->goals[g];
@@ -111,8 +94,11 @@ void cs_assessment_add_architecture(const struct cs_assessment_layout *layout)
         cs_tell_way_standing(document, goal, &present->standings[g]);
         cs_tell_way_standing(document, goal, &way->standings[g]);
     }
+    cs_tell_cell(document, cs_doc_fixed(document, CS_T_WAYS_PARTS));
+    cs_tell_cell(document, cs_say_way_parts(document, &assessment->architecture->present));
+    cs_tell_cell(document, cs_say_way_parts(document, way));
     cs_tell_cell(document, cs_doc_fixed(document, CS_T_ASSESS_COST));
-    cs_tell_cell(document, say_total(document, &assessment->architecture->present_price));
+    cs_tell_cell(document, say_total(document, &assessment->architecture->present.price));
     cs_tell_cell(document, say_total(document, &way->price));
     if (cs_has_appendix(document->cover)) {
         cs_tell_way_diagram(document, way);
@@ -130,7 +116,7 @@ void cs_assessment_architecture_json(struct cs_text *out,
         cs_json_text(out, "reason", reasons[other->reason].id);
         cs_json_text(out, "headline", say_headline(summary->words, assessment));
         cs_json_text(out, "sentence",
-                     cs_join(summary->words, say_needs(summary->words, &other->way), " ",
+                     cs_join(summary->words, cs_say_way_needs(summary->words, &other->way), " ",
                              say_risks(summary->words, assessment)));
         const struct cs_sizing_guess *measure = other->way.chances.measure;
         cs_json_text(out, "measure",

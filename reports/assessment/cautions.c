@@ -56,31 +56,6 @@ static void tell_witness_link(struct cs_document *draft, const struct cs_design_
     }
 }
 
-static void tell_video_scope(struct cs_document *draft, const struct cs_assessment *assessment)
-{
-    bool has_video = false;
-    for (size_t i = 0; i < assessment->n_subjects; i++) {
-        const char *id = assessment->subjects[i].id;
-        has_video = has_video || cs_is_same_service_family(id, "client/Live and playback");
-    }
-    if (has_video) {
-        cs_doc_text(draft, CS_INK_DOUBT, cs_doc_fixed(draft, CS_T_ASSESS_VIDEO_IS_ALL));
-    }
-}
-
-/* The first limit that the recommended design meets narrowly; the tables mark them all. */
-static void tell_narrow(struct cs_document *draft, const struct cs_goal_rows *goals)
-{
-    for (const struct cs_goal_row *row = goals->list; row < goals->list + goals->count; row++) {
-        if (row->standings[CS_AFTER]->all.is_narrow) {
-            cs_doc_text(draft, CS_INK_DOUBT,
-                        CS_SAID(draft, CS_T_ASSESS_NARROW, {"name", row->in_text},
-                                {"target", row->goal->text}, {"value", row->values[CS_AFTER]}));
-            return;
-        }
-    }
-}
-
 /* The first limit that only purchases meet, although the design exceeds it by at most a half. The
  * ranges of assumed durations are wider than that. */
 static void tell_near_miss(struct cs_document *draft, const struct cs_assessment_summary *summary)
@@ -150,8 +125,7 @@ static void select_warnings(struct cs_assessment_summary *summary)
     }
     tell_few_years(&draft, summary);
     tell_near_miss(&draft, summary);
-    tell_narrow(&draft, &summary->goals);
-    tell_video_scope(&draft, summary->assessment);
+
     cs_tell_optional(&draft, CS_INK_DOUBT, summary->assessment->backup_premise);
     const struct cs_sizing *final = summary->assessment->n_steps > 0
                                         ? summary->assessment->after.sizing
@@ -163,12 +137,12 @@ static void select_warnings(struct cs_assessment_summary *summary)
 static const char *say_operators(const struct cs_assessment_summary *summary)
 {
     const struct cs_document *words = summary->words;
-    const struct cs_operator_case *it = summary->assessment->operators;
+    const struct cs_premise_case *it = summary->assessment->operators;
     enum cs_fixed_text text = it->goal == NULL ? CS_T_ASSESS_OPERATORS_DOWNTIME
                               : it->is_lost    ? CS_T_ASSESS_OPERATORS_MISS
                                                : CS_T_ASSESS_OPERATORS_WORSE;
     return cs_join(words, cs_doc_fixed(words, CS_T_ASSESS_OPERATORS_OUTSIDE), " ",
-                   CS_SAID(words, text, {"domain", it->domain},
+                   CS_SAID(words, text, {"domain", it->place},
                            {"name", summary->subjects[it->subject].in_text},
                            {"target", it->goal == NULL ? "" : cs_say_goal(words, it->goal)}));
 }
@@ -197,4 +171,12 @@ void cs_select_cautions(struct cs_assessment_summary *summary)
     select_warnings(summary);
     summary->operators = summary->assessment->operators == NULL ? say_lost_operators(summary)
                                                                 : say_operators(summary);
+    const struct cs_premise_case *it = summary->assessment->cameras;
+    if (it != NULL && it->is_lost) {
+        summary->operators = cs_join(summary->words, summary->operators, " ",
+                                     CS_SAID(summary->words, CS_T_ASSESS_CAMERAS_MISS,
+                                             {"network", it->place},
+                                             {"name", summary->subjects[it->subject].in_text},
+                                             {"target", cs_say_goal(summary->words, it->goal)}));
+    }
 }

@@ -38,8 +38,7 @@ static const char *say_by_price(const struct cs_assessment_summary *summary)
     if (price->unpriced > 0) {
         return cs_doc_fixed(summary->words, CS_T_ASSESS_FEWEST_UNPRICED);
     }
-    const char *text = price->cents == 0 ? NULL : say_unpriced(summary, CS_T_ASSESS_AMONG_PRICED);
-    return text != NULL ? text : cs_doc_fixed(summary->words, CS_T_ASSESS_BY_PRICE);
+    return price->cents == 0 ? NULL : say_unpriced(summary, CS_T_ASSESS_AMONG_PRICED);
 }
 
 static const char *say_choice(const struct cs_assessment_summary *summary)
@@ -47,11 +46,8 @@ static const char *say_choice(const struct cs_assessment_summary *summary)
     const struct cs_assessment *assessment = summary->assessment;
     const struct cs_document *words = summary->words;
     const char *why = NULL;
-    bool has_prices = false;
-    for (size_t i = 0; i < assessment->n_upgrades; i++) {
-        has_prices = has_prices || assessment->upgrades[i].price.text != NULL;
-    }
-    if (assessment->verdict == CS_ASSESS_REACHABLE) {
+    if (assessment->verdict == CS_ASSESS_REACHABLE &&
+        assessment->after.combination->price.purchases > 0) {
         why = assessment->by_price ? say_by_price(summary)
                                    : cs_doc_fixed(words, CS_T_ASSESS_BY_COUNT);
     }
@@ -64,15 +60,8 @@ static const char *say_choice(const struct cs_assessment_summary *summary)
         why = cs_join(words, why, " ",
                       cs_say_counted(words, assessment->n_architectures, CS_T_WAYS_OTHER_NONE));
     }
-    why = cs_join(words, why, " ",
-                  assessment->is_cut_short ? cs_doc_fixed(words, CS_T_ASSESS_CUT_SHORT) : NULL);
-    const struct cs_price *price = &assessment->after.combination->price;
-    if (price->purchases == 0 || (assessment->by_price && price->unpriced == 0)) {
-        return why;
-    }
-    return cs_join(
-        words, why, " ",
-        cs_doc_fixed(words, has_prices ? CS_T_ASSESS_SOME_PRICES : CS_T_ASSESS_NO_PRICES));
+    return cs_join(words, why, " ",
+                   assessment->is_cut_short ? cs_doc_fixed(words, CS_T_ASSESS_CUT_SHORT) : NULL);
 }
 
 /* A sentence for each reason, with the first of its remedies. */

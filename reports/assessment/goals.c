@@ -1,5 +1,6 @@
 /* The targets of an assessment as rows: how the design stands with each, before and after. */
 #include "reports/assessment/summary.h"
+#include "reports/weak_points/summary.h"
 
 enum { MOST_ROWS = 5 };
 
@@ -92,8 +93,10 @@ const char *cs_say_result(const struct cs_document *words, enum cs_target_result
 const char *cs_say_single_result(const struct cs_document *words,
                                  const struct cs_single_standing *standing, const char *value)
 {
-    return standing->is_narrow ? CS_SAID(words, CS_T_WEAK_IS_NARROW, {"outage", value})
-                               : cs_say_result(words, standing->result, value);
+    const struct cs_weak_words weak = {words->arena, words->cover->language};
+    return standing->n_failures > 0 && standing->result != CS_TARGET_UNDECIDED
+               ? cs_weak_verdict(&weak, standing, value)
+               : cs_say_result(words, standing->result, value);
 }
 
 static struct cs_goal_row row_of(const struct cs_assessment_summary *summary, size_t place)

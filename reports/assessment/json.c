@@ -339,6 +339,7 @@ static void put_types(struct cs_text *out, const struct cs_goal *goal,
             cs_json_integer(out, "value_us", it->value);
             cs_json_flag(out, "ongoing", it->lasts);
             cs_json_flag(out, "narrow", it->is_narrow);
+            cs_json_count(out, "serversWithoutVideo", it->dark_servers);
             cs_json_tasks(out, it->tasks);
             cs_json_count(out, "failuresMissed", it->n_missed_by);
             put_number(out, "missesPerYear", it->misses);

@@ -61,7 +61,7 @@ static void add_alternatives(const struct cs_assessment_layout *layout)
     const bool has_targets = summary->goals.count > 0;
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_ASSESS_ALTERNATIVE), CS_ALIGN_START, 3},
-        {cs_doc_fixed(document, CS_T_ASSESS_COST_IN_ALL), CS_ALIGN_START, 2},
+        {cs_doc_fixed(document, CS_T_ASSESS_COST), CS_ALIGN_START, 2},
         {cs_doc_fixed(document, CS_T_WAYS_ROW_TARGETS), CS_ALIGN_START, 0}};
     cs_doc_section(document, "alternatives", CS_T_ASSESS_ALTERNATIVES);
     cs_doc_table(document, NULL, columns, CS_LEN(columns) - !has_targets);

@@ -18,11 +18,9 @@ static void end(struct cs_paper *paper, struct cs_document *document)
 static void add_saved(const struct cs_assessment_layout *layout)
 {
     const char *file = layout->summary->report->saved_architecture;
-    if (layout->summary->assessment->architecture != NULL) {
+    if (layout->summary->assessment->architecture != NULL && file != NULL) {
         cs_doc_text(layout->document, CS_INK_PLAIN,
-                    CS_SAID(layout->document,
-                            file == NULL ? CS_T_WAYS_OTHER_SAVE : CS_T_WAYS_OTHER_SAVED,
-                            {"file", file}));
+                    CS_SAID(layout->document, CS_T_WAYS_OTHER_SAVED, {"file", file}));
     }
     file = layout->summary->report->saved;
     if (file != NULL) {
@@ -51,9 +49,13 @@ void cs_assessment_print_summary(struct cs_paper *paper, const struct cs_assessm
     cs_assessment_add_verdict(&layout);
     cs_assessment_add_overview(&layout);
     add_saved(&layout);
+    const bool has_other = report->assessment->architecture != NULL;
     cs_doc_text(document, CS_INK_PLAIN,
-                cs_doc_fixed(document, has_steps && report->saved == NULL ? CS_T_ASSESS_MORE_SAVE
-                                                                          : CS_T_ASSESS_MORE));
+                cs_arena_printf(document->arena, "%s%s%s", cs_doc_fixed(document, CS_T_ASSESS_MORE),
+                                has_steps && report->saved == NULL ? ", --save FILE" : "",
+                                has_other && report->saved_architecture == NULL
+                                    ? ", --save-architecture FILE"
+                                    : ""));
     end(paper, document);
 }
 

@@ -111,8 +111,7 @@ void cs_tell_budget(struct cs_document *document, const struct cs_sizing *sizing
     bool all = wish->detail == CS_DETAIL_ALL;
     const struct cs_sizing_service *first = cs_sizing_headline(sizing);
     size_t told = 0;
-    cs_doc_section(document, "budget",
-                   wish->pictured != NULL ? CS_T_SIZE_ALL_CAUSES : CS_T_SIZE_BUDGET);
+    cs_doc_section(document, "budget", CS_T_SIZE_ALL_CAUSES);
     if (first != NULL && first->n_causes > 0) {
         tell_service(document, first,
                      all                      ? SIZE_MAX

@@ -56,57 +56,24 @@ const struct cs_sizing_service *cs_sizing_headline(const struct cs_sizing *sizin
 
 /* ---- The answer ---- */
 
-static const char *say_years(const struct cs_document *document, const struct cs_sizing *sizing)
+static bool has_estimate(const struct cs_sizing_service *service)
 {
-    return cs_say_count(document->arena, sizing->years);
+    return service != NULL && service->seen > 0 && service->availability.known &&
+           service->downtime_us.known;
 }
 
-/* Of what was never out there are only bounds. */
-static void tell_never(struct cs_document *document, const struct cs_sizing *sizing,
-                       const struct cs_sizing_service *service)
+static void tell_estimate(struct cs_document *document, const struct cs_sizing_service *service)
 {
-    struct cs_arena *arena = document->arena;
-    const char *name = cs_sizing_name(document, service->subject);
-    const char *years = say_years(document, sizing);
-    if (!service->downtime_us.known) {
-        cs_doc_answer(document, CS_INK_DOUBT,
-                      CS_SAID(document, CS_T_SIZE_NEVER_ONE, {"name", name}, {"years", years}));
-        return;
-    }
-    cs_doc_answer(document, CS_INK_GOOD,
-                  CS_SAID(document, CS_T_SIZE_NEVER, {"name", name}, {"years", years},
-                          {"share", cs_say_share_below(arena, service->availability.low)},
-                          {"span", cs_say_span_above(arena, service->downtime_us.high)}));
-}
-
-/* As the answer, unless there is another one before it. */
-static void tell_estimate(struct cs_document *document, const struct cs_sizing_service *service,
-                          bool is_answer)
-{
-    struct cs_arena *arena = document->arena;
-    bool known = service->availability.known && service->downtime_us.known;
-    struct cs_said share = cs_say_shares(arena, &service->availability);
-    struct cs_said span = cs_say_spans(arena, &service->downtime_us);
-    const struct cs_hole works[] = {{"name", cs_sizing_name(document, service->subject)},
-                                    {"share", share.value},
-                                    {"low", share.low},
-                                    {"high", share.high},
-                                    {"nines", cs_say_nines(arena, service->availability.value)}};
-    const struct cs_hole down[] = {{"span", span.value}, {"low", span.low}, {"high", span.high}};
-    const char *said = cs_filled(arena, document->cover->language,
-                                 known ? CS_T_SIZE_WORKS_BETWEEN : CS_T_SIZE_WORKS, works,
-                                 CS_LEN(works));
-    if (is_answer) {
-        cs_doc_answer(document, CS_INK_BOLD, said);
-    } else {
-        cs_doc_text(document, CS_INK_BOLD, said);
-    }
+    const struct cs_said share = cs_say_shares(document->arena, &service->availability);
+    const struct cs_said span = cs_say_spans(document->arena, &service->downtime_us);
     cs_doc_text(document, CS_INK_BOLD,
-                cs_filled(arena, document->cover->language,
-                          known ? CS_T_SIZE_DOWN_BETWEEN : CS_T_SIZE_DOWN, down, CS_LEN(down)));
-    if (!known) {
-        cs_doc_text(document, CS_INK_DOUBT, cs_doc_fixed(document, CS_T_SIZE_ONE));
-    }
+                CS_SAID(document, CS_T_SIZE_WORKS_BETWEEN,
+                        {"name", cs_sizing_name(document, service->subject)},
+                        {"share", share.value}, {"low", share.low}, {"high", share.high},
+                        {"nines", cs_say_nines(document->arena, service->availability.value)}));
+    cs_doc_text(document, CS_INK_BOLD,
+                CS_SAID(document, CS_T_SIZE_DOWN_BETWEEN, {"span", span.value}, {"low", span.low},
+                        {"high", span.high}));
 }
 
 void cs_tell_missed(struct cs_document *document, const struct cs_sizing_missed *missed,
@@ -122,36 +89,6 @@ void cs_tell_missed(struct cs_document *document, const struct cs_sizing_missed 
                     cs_filled(arena, document->cover->language,
                               missed->years > 0 ? CS_T_SIZE_MISSED : CS_T_SIZE_MISSED_OPEN, holes,
                               CS_LEN(holes)));
-    }
-}
-
-void cs_tell_availability(struct cs_document *document, const struct cs_sizing *sizing,
-                          const struct cs_sizing_service *service)
-{
-    if (sizing->partial) {
-        cs_doc_text(document, CS_INK_DOUBT, cs_doc_fixed(document, CS_T_SIZE_PARTIAL));
-    }
-    if (service->seen == 0) {
-        tell_never(document, sizing, service);
-    } else {
-        tell_estimate(document, service, true);
-    }
-}
-
-static void tell_lengths(struct cs_document *document, const struct cs_sizing_service *service)
-{
-    struct cs_arena *arena = document->arena;
-    double often = service->outages.value;
-    bool rare = often < 1;
-    const struct cs_hole holes[] = {
-        {"count", cs_say_count(arena, often)},
-        {"years", cs_say_count(arena, 1 / often)},
-        {"median", cs_say_span(arena, (double)service->quantiles[0].us)},
-        {"longest", cs_say_span(arena, (double)service->longest_us)}};
-    if (service->seen > 0 && often > 0) {
-        cs_doc_text(document, CS_INK_PLAIN,
-                    cs_filled(arena, document->cover->language,
-                              rare ? CS_T_SIZE_RARELY : CS_T_SIZE_OFTEN, holes, CS_LEN(holes)));
     }
 }
 
@@ -172,11 +109,6 @@ static void tell_planned(struct cs_document *document, const struct cs_sizing_se
     }
 }
 
-static void tell_doubt(struct cs_document *document, const struct cs_sizing *sizing)
-{
-    cs_tell_optional(document, CS_INK_PLAIN, cs_say_doubt_range(document, sizing));
-}
-
 bool cs_sizing_is_assumed(const char *provenance)
 {
     return provenance != NULL && strcmp(provenance, "assumed") == 0;
@@ -189,38 +121,6 @@ const char *cs_say_guess(const struct cs_document *document, const struct cs_siz
                : CS_SAID(document,
                          guess->about == CS_GUESS_REPAIR ? CS_T_SIZE_HOW_LONG : CS_T_SIZE_HOW_OFTEN,
                          {"name", cs_failure_title(document->arena, guess->title)});
-}
-
-static void tell_blame(struct cs_document *document, const struct cs_sizing_service *service)
-{
-    if (service->n_causes > 0 && service->causes[0].downtime_us > 0) {
-        double us = (double)service->causes[0].downtime_us;
-        cs_doc_text(document, CS_INK_PLAIN,
-                    CS_SAID(document, CS_T_SIZE_BLAME, {"name", service->causes[0].title},
-                            {"span", cs_say_span(document->arena, us)}));
-    }
-}
-
-static void tell_gain(struct cs_document *document, const struct cs_sizing *sizing)
-{
-    const struct cs_sizing_influence *first = sizing->influences;
-    if (sizing->n_influences > 0 && first->without_us > 0) {
-        cs_doc_text(document, CS_INK_PLAIN,
-                    CS_SAID(document, CS_T_SIZE_GAIN, {"name", first->title},
-                            {"span", cs_say_span(document->arena, first->without_us)}));
-    }
-}
-
-/* What to improve, and which value to measure. */
-static void tell_advice(struct cs_document *document, const struct cs_sizing *sizing)
-{
-    const struct cs_sizing_influence *first = sizing->influences;
-    if (sizing->n_influences == 0 || !(first->without_us > 0)) {
-        tell_blame(document, cs_sizing_headline(sizing));
-        return;
-    }
-    tell_gain(document, sizing);
-    cs_tell_optional(document, CS_INK_PLAIN, cs_campaign_doubt_of(document, sizing).paragraph);
 }
 
 /* ---- The whole ---- */
@@ -240,74 +140,49 @@ bool cs_tell_nothing_fails(struct cs_document *document, const struct cs_sizing 
     return true;
 }
 
-static void tell_answer(struct cs_document *document, const struct cs_sizing *sizing,
-                        enum cs_detail detail)
-{
-    const struct cs_sizing_service *service = cs_sizing_headline(sizing);
-    if (detail != CS_DETAIL_QUIET) {
-        cs_doc_section(document, "answer", CS_T_ANSWER);
-    }
-    if (service == NULL) {
-        cs_doc_answer(document, CS_INK_DOUBT, cs_doc_fixed(document, CS_T_SIZE_NOBODY));
-        return;
-    }
-    if (cs_tell_nothing_fails(document, &sizing, 1)) {
-        return;
-    }
-    const struct cs_campaign_summary *summary = cs_summarize_campaign(document, sizing);
-    if (summary->n_targets > 0) {
-        cs_tell_sizing_verdict(document, &summary->verdict);
-    }
-    cs_tell_availability(document, sizing, service);
-    cs_tell_missed(document, &sizing->missed, sizing->years, CS_T_SIZE_MISSED_DOWNTIME);
-    cs_tell_errors(document, &sizing, 0, NULL);
-    (void)cs_tell_check(document, sizing, NULL);
-    if (detail != CS_DETAIL_QUIET) {
-        tell_lengths(document, service);
-        tell_planned(document, service);
-        cs_tell_computed(document, service);
-        tell_doubt(document, sizing);
-        tell_advice(document, sizing);
-        cs_tell_operators(document, &sizing, 1);
-    }
-}
-
 struct cs_document *cs_sizing_document(struct cs_arena *arena, const struct cs_sizing_wish *wish,
                                        enum cs_fixed_text title, const char *scenario)
 {
     struct cs_document *document = CS_NEW(arena, struct cs_document);
     document->arena = arena;
     document->cover = wish->cover;
-    document->title = wish->cover->title != NULL ? wish->cover->title
-                                                 : CS_SAID(document, title, {"scenario", scenario});
+    document->is_screen = wish->detail <= CS_DETAIL_NORMAL;
+    if (!document->is_screen) {
+        document->title = wish->cover->title != NULL
+                              ? wish->cover->title
+                              : CS_SAID(document, title, {"scenario", scenario});
+    }
     return document;
 }
 
+bool cs_end_first_screen(struct cs_document *document)
+{
+    cs_tell_optional(document, CS_INK_FAINT,
+                     document->is_screen ? cs_doc_fixed(document, CS_T_FIRST_MORE) : NULL);
+    return document->is_screen;
+}
+
 /* What the first page has no room for. */
-static void tell_details(struct cs_document *document, const struct cs_campaign_summary *summary,
+static void tell_details(struct cs_document *document, const struct cs_sizing *sizing,
                          const struct cs_sizing_wish *wish)
 {
-    const struct cs_sizing *sizing = summary->sizing;
     const struct cs_sizing_service *service = cs_sizing_headline(sizing);
     cs_doc_section(document, "details", CS_T_FRONT_DETAILS);
-    if (service->seen > 0) {
-        tell_estimate(document, service, false);
+    if (has_estimate(service)) {
+        tell_estimate(document, service);
     }
-    tell_lengths(document, service);
     tell_planned(document, service);
     if (!cs_is_for_customer(wish)) {
         cs_tell_computed(document, service);
     }
-    if (summary->n_targets > 0) { /* without one, the first page has that range */
-        tell_doubt(document, sizing);
-    }
     cs_tell_errors(document, &sizing, 0, NULL);
+    document->count -= document->blocks[document->count - 1].kind == CS_BLOCK_SECTION;
 }
 
 /* The first page has the first few. Specialists also get the options that make the changes. */
 static void tell_all_advice(struct cs_document *document, const struct cs_sizing_wish *wish)
 {
-    const struct cs_advice_list *advice = wish->pictured->advice;
+    const struct cs_advice_list *advice = wish->pictured == NULL ? NULL : wish->pictured->advice;
     bool is_brief = cs_is_for_customer(wish);
     if (advice == NULL || advice->count <= (is_brief ? CS_MOST_RECOMMENDATIONS : 0)) {
         return;
@@ -332,74 +207,63 @@ static void tell_all_advice(struct cs_document *document, const struct cs_sizing
     }
 }
 
-/* The summary and its assumptions; on request an appendix. */
-static void tell_report(struct cs_document *document, const struct cs_sizing *sizing,
-                        const struct cs_sizing_wish *wish)
+static void tell_appendix(struct cs_document *document, const struct cs_sizing *sizing,
+                          const struct cs_sizing_wish *wish)
 {
-    const struct cs_campaign_summary *summary = cs_summarize_campaign(document, sizing);
-    cs_tell_campaign_summary(document, summary, wish->pictured->advice);
-    if (summary->service == NULL) {
-        cs_tell_commands(document, &sizing, 1);
-        return;
-    }
-    if (!cs_has_appendix(wish->cover)) {
-        if (!wish->cover->is_short) {
-            cs_tell_processes(document, sizing, wish);
-            cs_tell_left_out(document, &sizing, 1, cs_is_for_customer(wish));
-        }
-        cs_tell_commands(document, &sizing, 1);
-        return;
-    }
+    const bool is_full = !cs_is_for_customer(wish);
     cs_doc_part(document, cs_doc_fixed(document, CS_T_FRONT_APPENDIX));
-    tell_details(document, summary, wish);
+    tell_details(document, sizing, wish);
     tell_all_advice(document, wish);
-    cs_tell_targets(document, sizing);
+    cs_tell_targets(document, &sizing, 1);
     cs_tell_services(document, sizing, wish);
     cs_tell_budget(document, sizing, wish);
     cs_tell_influences(document, sizing, wish);
-    if (!cs_is_for_customer(wish)) {
+    if (wish->detail == CS_DETAIL_ALL || wish->cover->is_full) {
         cs_tell_spread(document, sizing);
+    }
+    if (is_full) {
         cs_tell_rates(document, sizing);
     }
     cs_tell_processes(document, sizing, wish);
-    cs_tell_left_out(document, &sizing, 1, cs_is_for_customer(wish));
-    if (!cs_is_for_customer(wish)) {
+    cs_tell_left_out(document, &sizing, 1, !is_full);
+    if (is_full) {
         cs_tell_worst(document, sizing, wish);
     }
     cs_tell_method(document, &sizing, 1, wish);
     cs_tell_notes(document, sizing);
-    cs_tell_commands(document, &sizing, 1);
 }
 
 struct cs_document *cs_tell_sizing(struct cs_arena *arena, const struct cs_sizing *sizing,
                                    const struct cs_sizing_wish *wish)
 {
     struct cs_document *document = cs_sizing_document(arena, wish, CS_T_SIZE_TITLE, sizing->title);
-    if (wish->pictured != NULL) {
-        tell_report(document, sizing, wish);
+    const struct cs_campaign_summary *summary = cs_summarize_campaign(document, sizing);
+    const bool is_quiet = wish->detail == CS_DETAIL_QUIET;
+    const bool is_figure = is_quiet && has_estimate(cs_sizing_headline(sizing));
+    if (!is_figure || summary->n_targets > 0) {
+        cs_doc_headline(document, CS_INK_BOLD, summary->verdict.headline,
+                        summary->verdict.sentence);
+    }
+    if (is_figure) {
+        tell_estimate(document, cs_sizing_headline(sizing));
+    }
+    cs_tell_paragraphs(document, &summary->warnings);
+    if (is_quiet) {
         return document;
     }
-    tell_answer(document, sizing, wish->detail);
-    if (wish->detail == CS_DETAIL_QUIET) {
+    if (summary->service != NULL) {
+        cs_tell_campaign_summary(document, summary,
+                                 wish->pictured == NULL ? NULL : wish->pictured->advice);
+    }
+    if (cs_end_first_screen(document)) {
         return document;
     }
-    if (!cs_sizing_can_fail(sizing)) {
-        cs_tell_commands(document, &sizing, 1);
-        return document;
+    if (summary->service != NULL && cs_wants_appendix(wish)) {
+        tell_appendix(document, sizing, wish);
+    } else if (summary->service != NULL && !wish->cover->is_short) {
+        cs_tell_processes(document, sizing, wish);
+        cs_tell_left_out(document, &sizing, 1, true);
     }
-    cs_tell_targets(document, sizing);
-    cs_tell_services(document, sizing, wish);
-    cs_tell_budget(document, sizing, wish);
-    cs_tell_influences(document, sizing, wish);
-    if (wish->detail == CS_DETAIL_ALL) {
-        cs_tell_spread(document, sizing);
-    }
-    cs_tell_rates(document, sizing);
-    cs_tell_processes(document, sizing, wish);
-    cs_tell_left_out(document, &sizing, 1, cs_is_for_customer(wish));
-    cs_tell_worst(document, sizing, wish);
-    cs_tell_method(document, &sizing, 1, wish);
-    cs_tell_notes(document, sizing);
     cs_tell_commands(document, &sizing, 1);
     return document;
 }

@@ -277,40 +277,19 @@ static void tell_differences(struct cs_document *document,
     cs_tell_picture(document, wish, CS_DRAWING_LENGTHS);
 }
 
-static void tell_verdicts(struct cs_document *document,
-                          const struct cs_sizing_comparison *comparison, bool partial)
+static void tell_details(struct cs_document *document,
+                         const struct cs_sizing_comparison *comparison)
 {
     const char **verdicts = cs_lettered_verdicts(document->arena, document->cover->language,
                                                  comparison);
-    if (partial) {
-        cs_doc_text(document, CS_INK_DOUBT, cs_doc_fixed(document, CS_T_SIZE_PARTIAL));
-    }
+    cs_doc_section(document, "details", CS_T_FRONT_DETAILS);
     for (size_t i = 1; i < comparison->n_designs; i++) {
         cs_doc_text(document, CS_INK_PLAIN, verdicts[i - 1]);
     }
-    for (size_t i = 0; i < comparison->n_differences; i++) {
-        cs_tell_targets_of_designs(document, comparison, comparison->differences[i].subject);
-    }
-    cs_tell_missed(document, &comparison->missed, comparison->designs[0]->years,
-                   comparison->n_designs == 2 ? CS_T_SIZE_MISSED_CHANGE : CS_T_SIZE_MISSED_CHANGES);
     for (size_t i = 0; i < comparison->n_designs; i++) {
         cs_tell_errors(document, comparison->designs, i, cs_design_title(comparison, i));
     }
-    for (size_t i = 0; i < comparison->n_designs; i++) {
-        if (cs_tell_check(document, comparison->designs[i], cs_design_title(comparison, i))) {
-            return; /* the others are wrong for the same reason, most likely */
-        }
-    }
-}
-
-static bool is_partial(const struct cs_sizing_comparison *comparison)
-{
-    for (size_t i = 0; i < comparison->n_designs; i++) {
-        if (comparison->designs[i]->partial) {
-            return true;
-        }
-    }
-    return false;
+    cs_tell_targets(document, comparison->designs, comparison->n_designs);
 }
 
 /* "one server, two nodes" or, where a title has no room for that, "10 designs". */
@@ -411,35 +390,13 @@ static void tell_rest(struct cs_document *document, const struct cs_sizing_compa
     cs_tell_commands(document, comparison->designs, comparison->n_designs);
 }
 
-/* The summary and its assumptions; on request an appendix. */
-static void tell_report(struct cs_document *document, const struct cs_sizing_comparison *comparison,
-                        const struct cs_sizing_wish *wish)
-{
-    const struct cs_comparison_summary *summary = cs_summarize_comparison(document, comparison);
-    cs_tell_comparison_summary(document, summary);
-    if (summary->is_compared) {
-        cs_tell_comparison_reasons(document, summary);
-    }
-    if (!summary->is_compared || !cs_has_appendix(wish->cover)) {
-        if (summary->is_compared && !wish->cover->is_short) {
-            tell_failures(document, comparison, wish);
-        }
-        cs_tell_commands(document, comparison->designs, comparison->n_designs);
-        return;
-    }
-    cs_doc_part(document, cs_doc_fixed(document, CS_T_FRONT_APPENDIX));
-    cs_doc_section(document, "details", CS_T_FRONT_DETAILS);
-    tell_verdicts(document, comparison, false);
-    tell_rest(document, comparison, wish);
-}
-
 static struct cs_document *tell_architectures(struct cs_arena *arena,
                                               const struct cs_sizing_comparison *comparison,
                                               const struct cs_sizing_wish *wish)
 {
     struct cs_document *document = cs_sizing_document(arena, wish, CS_T_WAYS_TITLE,
                                                       comparison->architectures->title);
-    document->is_screen = wish->detail <= CS_DETAIL_NORMAL;
+
     if (wish->detail == CS_DETAIL_QUIET) {
         cs_tell_way_choice(document, comparison->architectures);
         cs_tell_optional(document, CS_INK_PLAIN,
@@ -448,7 +405,7 @@ static struct cs_document *tell_architectures(struct cs_arena *arena,
         cs_tell_ways_briefly(document, comparison);
     } else {
         cs_tell_ways(document, comparison, wish->pictured == NULL);
-        if (wish->pictured == NULL || cs_has_appendix(wish->cover)) {
+        if (cs_wants_appendix(wish)) {
             cs_doc_part(document, cs_doc_fixed(document, CS_T_FRONT_APPENDIX));
             tell_rest(document, comparison, wish);
         }
@@ -467,28 +424,32 @@ struct cs_document *cs_tell_comparison(struct cs_arena *arena,
     struct cs_document *document = cs_sizing_document(
         arena, wish, CS_T_SIZE_COMPARISON_TITLE,
         all_labels(arena, comparison, wish->cover->language));
-    if (wish->pictured != NULL) {
-        tell_report(document, comparison, wish);
-        return document;
-    }
-    if (wish->detail != CS_DETAIL_QUIET) {
-        cs_doc_section(document, "answer", CS_T_ANSWER);
-    }
-    if (cs_tell_nothing_fails(document, comparison->designs, comparison->n_designs)) {
-        return document;
-    }
     const struct cs_comparison_summary *summary = cs_summarize_comparison(document, comparison);
-    if (summary->is_compared) { /* the verdicts below say why a design is not compared */
-        cs_doc_answer(document, summary->verdict.ink, summary->verdict.headline);
-        cs_tell_optional(document, CS_INK_PLAIN,
-                         summary->pair.means == CS_MEANS_UNKNOWN ? NULL
-                                                                 : summary->verdict.sentence);
-    }
-    tell_verdicts(document, comparison, is_partial(comparison));
+    cs_tell_comparison_verdict(document, summary);
     if (wish->detail == CS_DETAIL_QUIET) {
+        if (summary->is_compared) {
+            cs_tell_targets(document, comparison->designs, comparison->n_designs);
+        }
         return document;
     }
-    cs_tell_recommendations(document, summary);
-    tell_rest(document, comparison, wish);
+    if (summary->is_compared) {
+        cs_tell_comparison_summary(document, summary);
+    }
+    if (cs_end_first_screen(document)) {
+        return document;
+    }
+    if (summary->is_compared) {
+        cs_tell_comparison_reasons(document, summary);
+    }
+    if (summary->is_compared && cs_wants_appendix(wish)) {
+        cs_doc_part(document, cs_doc_fixed(document, CS_T_FRONT_APPENDIX));
+        tell_details(document, comparison);
+        tell_rest(document, comparison, wish);
+        return document;
+    }
+    if (summary->is_compared && !wish->cover->is_short) {
+        tell_failures(document, comparison, wish);
+    }
+    cs_tell_commands(document, comparison->designs, comparison->n_designs);
     return document;
 }

@@ -133,36 +133,7 @@ static const char *repair_of(const struct cs_document *document, const struct ki
                                        : kind->first->repair;
 }
 
-/* On paper there is room for columns. */
-static void tell_table(struct cs_document *document, const struct kind *kinds, size_t count)
-{
-    const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_SIZE_FAILURE), CS_ALIGN_START, 0},
-        {cs_doc_fixed(document, CS_T_SIZE_STRIKES), CS_ALIGN_END, 0},
-        {cs_doc_fixed(document, CS_T_SIZE_EVERY), CS_ALIGN_START, 0},
-        {cs_doc_fixed(document, CS_T_SIZE_REPAIR), CS_ALIGN_START, 3},
-        {cs_doc_fixed(document, CS_T_SIZE_NUMBERS_ARE), CS_ALIGN_START, 5}};
-    cs_doc_table(document, NULL, columns, CS_LEN(columns));
-    for (size_t i = 0; i < count; i++) {
-        if (!is_never(&kinds[i])) {
-            const struct cs_sizing_process *process = kinds[i].first;
-            const char *title = title_of(document, &kinds[i]);
-            /* A column for the names would leave the sources one word on a line. */
-            cs_tell_cell(document, kinds[i].of.length == 0
-                                       ? title
-                                       : cs_arena_printf(document->arena, "%s: %s", title,
-                                                         names_of(&kinds[i])));
-            cs_tell_cell(document, cs_say_yearly(document->arena, document->cover->language,
-                                                 kinds[i].strikes));
-            cs_tell_cell(document, process->every);
-            cs_tell_cell(document, repair_of(document, &kinds[i]));
-            cs_tell_origin(document, process, true);
-        }
-    }
-    (void)cs_doc_drop_if_empty(document);
-}
-
-/* The same in plain words, and without the sources. */
+/* In plain words, and without the sources. */
 static void tell_plainly(struct cs_document *document, const struct kind *kinds, size_t count)
 {
     const struct cs_column columns[] = {
@@ -260,8 +231,7 @@ static void tell_all(struct cs_document *document, const struct cs_sizing *sizin
         cs_doc_text(document, CS_INK_DOUBT, cs_doc_fixed(document, CS_T_SIZE_PROCESSES_NONE));
     } else if (cs_is_for_customer(wish)) {
         tell_plainly(document, kinds, count);
-    } else if (wish->pictured != NULL) {
-        tell_table(document, kinds, count);
+
     } else {
         tell_facts(document, kinds, count);
     }

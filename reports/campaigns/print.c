@@ -3,20 +3,6 @@
 #include "reports/campaigns/summary/layout.h"
 #include "reports/document/advice.h"
 
-static struct cs_document *summarize(struct cs_document *document,
-                                     const struct cs_sizing_result *result)
-{
-    if (result->sizing != NULL) {
-        cs_tell_campaign_summary(document, cs_summarize_campaign(document, result->sizing), NULL);
-    } else if (result->comparison != NULL) {
-        cs_tell_comparison_summary(document, cs_summarize_comparison(document, result->comparison));
-    } else {
-        cs_sweep_on_terminal(document, cs_summarize_sweep(document, result->sweep));
-    }
-    cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_FIRST_MORE));
-    return document;
-}
-
 /* What a terminal shows is English. */
 static void print(struct cs_paper *paper, const struct cs_sizing_result *result,
                   enum cs_detail detail)
@@ -29,11 +15,7 @@ static void print(struct cs_paper *paper, const struct cs_sizing_result *result,
         titled.comparison = cs_sizing_with_titles(arena, result->comparison);
     }
     const struct cs_sizing_result *shown = cs_result_by_subject(arena, &titled);
-    struct cs_document screen = {.arena = arena, .cover = &cover, .is_screen = true};
-    bool has_own_screen = result->comparison != NULL && result->comparison->architectures != NULL;
-    cs_screen_print(paper, detail == CS_DETAIL_NORMAL && !has_own_screen
-                               ? summarize(&screen, shown)
-                               : cs_tell_result(arena, shown, &wish));
+    cs_screen_print(paper, cs_tell_result(arena, shown, &wish));
     cs_arena_free(arena);
 }
 

@@ -111,6 +111,11 @@ static const char *say_missed(const struct cs_document *document,
 {
     struct cs_arena *arena = document->arena;
     const struct cs_sizing_target *target = &service->target;
+    if (cs_times_exceeded(service, kind) > 0 &&
+        (target->met_alone >> cs_type_of_kind(kind) & 1) != 0) {
+        return CS_SAID(document, CS_T_FRONT_MISSED_BY_OVERLAPS,
+                       {"often", cs_say_exceeded(document, service, kind)});
+    }
     if (kind == CS_SIZING_OUTAGES) {
         return CS_SAID(document, CS_T_FRONT_MISSED_IN,
                        {"share", cs_say_share(arena, cs_longer_share(service))});

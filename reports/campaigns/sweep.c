@@ -73,33 +73,6 @@ const char *cs_sweep_axis(const struct cs_document *document, const struct cs_si
     return often != NULL ? often : lasts != NULL ? lasts : cs_sweep_title(sweep, 0);
 }
 
-/* Errors that all steps have are the design's. */
-static void tell_errors(struct cs_document *document, const struct cs_sizing_sweep *sweep)
-{
-    const struct cs_sizing **sizings = CS_NEW_ARRAY(document->arena, const struct cs_sizing *,
-                                                    sweep->n_steps);
-    for (size_t i = 0; i < sweep->n_steps; i++) {
-        sizings[i] = sweep->steps[i].sizing;
-        cs_tell_errors(document, sizings, i,
-                       i == 0 ? NULL : cs_sweep_setting(document, sweep, &sweep->steps[i]));
-    }
-}
-
-/* With every error in full, which the summary only mentions. */
-static void tell_answer(struct cs_document *document, const struct cs_sizing_sweep *sweep)
-{
-    const struct cs_sweep_summary *summary = cs_summarize_sweep(document, sweep);
-    cs_tell_sweep_verdict(document, summary);
-    cs_tell_paragraphs(document, &summary->gaps);
-    tell_errors(document, sweep);
-    for (size_t i = 0; i < sweep->n_steps; i++) {
-        const struct cs_sizing_step *step = &sweep->steps[i];
-        if (cs_tell_check(document, step->sizing, cs_sweep_setting(document, sweep, step))) {
-            return; /* once */
-        }
-    }
-}
-
 /* How far it is from the lowest downtime. */
 static const char *say_more(const struct cs_document *document, const struct cs_sizing_sweep *sweep,
                             const struct cs_sizing_step *step)
@@ -216,20 +189,25 @@ struct cs_document *cs_tell_sweep(struct cs_arena *arena, const struct cs_sizing
     sweep = cs_is_for_customer(wish) ? in_words(&cover, sweep) : sweep;
     const char *paths = cs_sweep_paths(&cover, sweep);
     struct cs_document *document = cs_sizing_document(arena, wish, CS_T_SIZE_SWEEP_TITLE, paths);
-    if (wish->detail != CS_DETAIL_QUIET) {
+    const struct cs_sweep_summary *summary = cs_summarize_sweep(document, sweep);
+    if (!document->is_screen) {
         cs_doc_section(document, "answer", CS_T_ANSWER);
+    }
+    cs_tell_sweep_verdict(document, summary);
+    if (wish->detail == CS_DETAIL_QUIET || summary->name == NULL) {
+        return document;
+    }
+    cs_tell_sweep_summary(document, summary);
+    if (cs_end_first_screen(document)) {
+        return document;
     }
     const struct cs_sizing **sizings = CS_NEW_ARRAY(arena, const struct cs_sizing *,
                                                     sweep->n_steps);
     for (size_t i = 0; i < sweep->n_steps; i++) {
         sizings[i] = sweep->steps[i].sizing;
-    }
-    if (cs_tell_nothing_fails(document, sizings, sweep->n_steps)) {
-        return document;
-    }
-    tell_answer(document, sweep);
-    if (wish->detail == CS_DETAIL_QUIET) {
-        return document;
+        /* Errors that all steps have are the design's. */
+        cs_tell_errors(document, sizings, i,
+                       i == 0 ? NULL : cs_sweep_setting(document, sweep, &sweep->steps[i]));
     }
     if (wish->pictured != NULL) {
         cs_doc_text(document, CS_INK_FAINT, cs_say_basis(document, sizings, sweep->n_steps));

@@ -49,124 +49,60 @@ static const char *say_found(const struct cs_document *document,
                       : cs_doc_fixed(document, CS_T_SIZE_TARGET_KEPT);
 }
 
-void cs_tell_targets(struct cs_document *document, const struct cs_sizing *sizing)
+/* `letter` is that of the design, or NULL. Returns whether a verdict is undecided or uncertain. */
+static bool add_rows(struct cs_document *document, const struct cs_sizing *sizing,
+                     const char *letter)
+{
+    bool open = false;
+    for (size_t i = 0; i < sizing->n_services * CS_SIZING_TARGET_KINDS; i++) {
+        const struct cs_sizing_service *service = &sizing->services[i / CS_SIZING_TARGET_KINDS];
+        enum cs_sizing_target_kind kind = (enum cs_sizing_target_kind)(i % CS_SIZING_TARGET_KINDS);
+        const struct cs_sizing_service *judged = cs_judged(service, kind);
+        enum cs_target_result result = cs_result_of_target(judged, kind);
+        if (result == CS_TARGET_NONE) {
+            continue;
+        }
+        open = open || (result == CS_TARGET_UNDECIDED && !cs_is_untested(judged, kind)) ||
+               result == CS_TARGET_UNCERTAIN;
+        cs_tell_cell(document,
+                     cs_join(document, letter, ": ", cs_sizing_name(document, service->subject)));
+        cs_tell_cell(document, cs_say_demand(document, service, kind));
+        cs_doc_add(document, cs_say_standing(document, service, kind),
+                   cs_standing_ink(cs_target_standing(service, kind)), 0);
+        cs_tell_cell(document, say_found(document, judged, kind));
+    }
+    return open;
+}
+
+void cs_tell_targets(struct cs_document *document, const struct cs_sizing *const *sizings,
+                     size_t count)
 {
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 2},
         {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, 3},
         {cs_doc_fixed(document, CS_T_FRONT_RESULT), CS_ALIGN_START, 3},
         {cs_doc_fixed(document, CS_T_SIZE_TARGET_FOUND), CS_ALIGN_START, 3}};
-    bool any = false, open = false;
-    for (size_t i = 0; i < sizing->n_services * CS_SIZING_TARGET_KINDS; i++) {
-        const struct cs_sizing_service *service = &sizing->services[i / CS_SIZING_TARGET_KINDS];
-        enum cs_sizing_target_kind kind = (enum cs_sizing_target_kind)(i % CS_SIZING_TARGET_KINDS);
-        enum cs_target_result result = cs_result_of_target(service, kind);
-        if (result == CS_TARGET_NONE) {
-            continue;
-        }
-        if (!any) {
-            cs_doc_section(document, "targets", CS_T_TARGETS);
-            cs_doc_table(document, NULL, columns, CS_LEN(columns));
-        }
-        any = true;
-        open = open || (result == CS_TARGET_UNDECIDED && !cs_is_untested(service, kind)) ||
-               result == CS_TARGET_UNCERTAIN;
-        cs_tell_cell(document, cs_sizing_name(document, service->subject));
-        cs_tell_cell(document, cs_say_demand(document, service, kind));
-        cs_doc_add(document, cs_say_standing(document, service, kind),
-                   cs_standing_ink(cs_target_standing(service, kind)), 0);
-        cs_tell_cell(document, say_found(document, service, kind));
+    bool open = false;
+    cs_doc_section(document, count == 1 ? "targets" : "all-targets", CS_T_TARGETS);
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    for (size_t i = 0; i < count; i++) {
+        open |= add_rows(document, sizings[i],
+                         count == 1 ? NULL : cs_design_letter(document->arena, i));
     }
-    if (open) {
+    if (cs_doc_drop_if_empty(document)) {
+        document->count--; /* its title, too */
+    } else if (open) {
         cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_SIZE_TARGETS_ARE));
     }
 }
 
-/* ---- Of several designs ---- */
+/* ---- Of the values of a setting ---- */
 
 static const struct cs_sizing_service *find_judged(const struct cs_sizing *sizing,
                                                    const char *subject)
 {
     return cs_judged(cs_sizing_find(sizing, subject), CS_SIZING_AVAILABILITY);
 }
-
-/* Whether it is as available as wanted with the failure rates that the design has. */
-static bool is_met(const struct cs_sizing_service *service)
-{
-    return service->availability.low >= service->target.availability;
-}
-
-/* The target of the service if all designs that have one have the same; else NULL. */
-static const char *say_common_target(const struct cs_document *document,
-                                     const struct cs_sizing_comparison *comparison,
-                                     const char *subject)
-{
-    double common = 0;
-    for (size_t i = 0; i < comparison->n_designs; i++) {
-        const struct cs_sizing_service *service = find_judged(comparison->designs[i], subject);
-        double target = service == NULL ? 0 : service->target.availability;
-        if (target > 0 && common > 0 && target != common) {
-            return NULL;
-        }
-        common = target > 0 ? target : common;
-    }
-    return common > 0 ? cs_say_target(document->arena, common) : NULL;
-}
-
-/* The designs with this result, and of uncertain ones those that do or do not meet the target. */
-static void list_designs(struct cs_document *document,
-                         const struct cs_sizing_comparison *comparison, const char *subject,
-                         enum cs_target_result result, bool met, struct cs_text *out)
-{
-    struct cs_text names = {0};
-    enum cs_fixed_text text = result == CS_TARGET_MET         ? CS_T_SIZE_TARGET_MET_BY
-                              : result == CS_TARGET_MISSED    ? CS_T_SIZE_TARGET_MISSED_BY
-                              : result == CS_TARGET_UNDECIDED ? CS_T_SIZE_TARGET_UNDECIDED_BY
-                              : met                           ? CS_T_SIZE_TARGET_MET_BY_IF
-                                                              : CS_T_SIZE_TARGET_MISSED_BY_IF;
-    for (size_t i = 0; i < comparison->n_designs; i++) {
-        const struct cs_sizing_service *service = find_judged(comparison->designs[i], subject);
-        if (service != NULL && service->target.result == result &&
-            (result != CS_TARGET_UNCERTAIN || is_met(service) == met)) {
-            cs_text_printf(&names, "%s%s", names.length == 0 ? "" : ", ",
-                           cs_design_letter(document->arena, i));
-        }
-    }
-    if (names.length > 0) {
-        cs_text_printf(out, "%s%s", out->length == 0 ? "" : "; ",
-                       CS_SAID(document, text, {"names", names.bytes}));
-    }
-    cs_text_free(&names);
-}
-
-void cs_tell_targets_of_designs(struct cs_document *document,
-                                const struct cs_sizing_comparison *comparison, const char *subject)
-{
-    static const struct {
-        enum cs_target_result result;
-        bool met;
-    } all[] = {{CS_TARGET_MET, true},
-               {CS_TARGET_UNCERTAIN, true},
-               {CS_TARGET_MISSED, false},
-               {CS_TARGET_UNCERTAIN, false},
-               {CS_TARGET_UNDECIDED, false}};
-    const char *common = say_common_target(document, comparison, subject);
-    struct cs_text results = {0};
-    for (size_t i = 0; i < CS_LEN(all); i++) {
-        list_designs(document, comparison, subject, all[i].result, all[i].met, &results);
-    }
-    if (results.length > 0) {
-        const char *name = cs_sizing_name(document, subject);
-        cs_doc_text(document, CS_INK_BOLD,
-                    common == NULL ? CS_SAID(document, CS_T_SIZE_TARGETS_DESIGNS, {"name", name},
-                                             {"results", results.bytes})
-                                   : CS_SAID(document, CS_T_SIZE_TARGET_DESIGNS, {"name", name},
-                                             {"target", common}, {"results", results.bytes}));
-    }
-    cs_text_free(&results);
-}
-
-/* ---- Of the values of a setting ---- */
 
 /* The values with which the target is undecided; "": there are none. */
 static const char *undecided_values(const struct cs_document *document,
@@ -197,7 +133,7 @@ void cs_tell_sweep_target(struct cs_document *document, const struct cs_sizing_s
     for (size_t i = 0; i < sweep->n_steps; i++) {
         const struct cs_sizing_service *service = find_judged(sweep->steps[i].sizing, subject);
         uncertain = uncertain || (service != NULL && service->target.result == CS_TARGET_UNCERTAIN);
-        if (service != NULL && service->availability.known && is_met(service)) {
+        if (cs_is_met(cs_target_standing(service, CS_SIZING_AVAILABILITY))) {
             first = count == 0 ? i : first;
             last = i;
             count++;

@@ -45,6 +45,14 @@ static inline bool cs_is_for_customer(const struct cs_sizing_wish *wish)
     return wish->pictured != NULL && !wish->cover->is_full;
 }
 
+static inline bool cs_wants_appendix(const struct cs_sizing_wish *wish)
+{
+    return wish->pictured == NULL || cs_has_appendix(wish->cover);
+}
+
+/* If the document is a first screen: adds its last line, and returns true. */
+bool cs_end_first_screen(struct cs_document *document);
+
 /* The names of a few parts; of many, their number and the first ones. */
 const char *cs_say_parts(const struct cs_document *document, const char *const *parts,
                          size_t count);
@@ -135,10 +143,6 @@ const char *cs_say_level(const struct cs_document *document, const struct cs_siz
 void cs_tell_missed(struct cs_document *document, const struct cs_sizing_missed *missed,
                     double years, enum cs_fixed_text what);
 
-/* How available a service is: what stands first in every answer. */
-void cs_tell_availability(struct cs_document *document, const struct cs_sizing *sizing,
-                          const struct cs_sizing_service *service);
-
 /* If nothing can fail in any of them: a sentence, which is all that can be told, and true. */
 bool cs_tell_nothing_fails(struct cs_document *document, const struct cs_sizing *const *sizings,
                            size_t count);
@@ -167,22 +171,14 @@ void cs_tell_downtime(struct cs_document *document, const struct cs_sizing_servi
 /* "99.95 %": as the design has it, which is in millionths. */
 const char *cs_say_target(struct cs_arena *arena, double share);
 
-/* If the target of the headline is uncertain: the number that alone decides it; else NULL. */
-const struct cs_sizing_guess *cs_sizing_decisive(const struct cs_sizing *sizing);
-
-/* The guess with its ends moved, so that they start from the downtime that the tables show. */
-struct cs_sizing_guess cs_guess_as_simulated(const struct cs_sizing_service *service,
-                                             const struct cs_sizing_guess *guess);
-
 /* Whether all outages have the same limit, whatever they follow from. */
 bool cs_sizing_has_one_limit(const struct cs_sizing_target *target);
 
-/* The section with all targets, if there are any. */
-void cs_tell_targets(struct cs_document *document, const struct cs_sizing *sizing);
+/* The section with all targets of the designs, if there are any. */
+void cs_tell_targets(struct cs_document *document, const struct cs_sizing *const *sizings,
+                     size_t count);
 
-/* Which designs meet the target of the service, and with which values it is met. */
-void cs_tell_targets_of_designs(struct cs_document *document,
-                                const struct cs_sizing_comparison *comparison, const char *subject);
+/* With which values the target of the service is met. */
 void cs_tell_sweep_target(struct cs_document *document, const struct cs_sizing_sweep *sweep,
                           const char *subject);
 

@@ -313,8 +313,9 @@ const char **cs_verdicts(struct cs_arena *arena, const struct cs_language *langu
                               : say_verdict(&v, i);
     }
     const char *asked = comparison->designs[0]->services[comparison->designs[0]->headline].subject;
-    if (v.difference != NULL && strcmp(v.difference->subject, asked) != 0) {
-        verdicts[0] = SAY(&v, CS_T_SIZE_VERDICT_INSTEAD, {"verdict", verdicts[0]},
+    const bool is_other = v.difference != NULL && strcmp(v.difference->subject, asked) != 0;
+    for (size_t i = 0; is_other && i + 1 < comparison->n_designs; i++) {
+        verdicts[i] = SAY(&v, CS_T_SIZE_VERDICT_INSTEAD, {"verdict", verdicts[i]},
                           {"asked", name_of(asked)}, {"name", name_of(v.difference->subject)});
     }
     return verdicts;

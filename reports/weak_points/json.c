@@ -245,6 +245,7 @@ static void put_verdict(struct cs_text *out, const struct cs_weak_subject *subje
     cs_json_text(out, "label", cs_failure_types[verdict->type].label);
     cs_json_text(out, "verdict", verdicts[verdict->result]);
     cs_json_flag(out, "narrow", verdict->is_narrow);
+    cs_json_count(out, "serversWithoutVideo", verdict->dark_servers);
     cs_json_tasks(out, verdict->tasks);
     cs_json_text(out, "text", it->text);
     put_real(out, "limit_us", (double)verdict->limit, verdict->limit > 0);

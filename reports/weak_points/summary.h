@@ -197,6 +197,10 @@ bool cs_weak_has_yearly(const struct cs_weak_finding *finding, double downtime_p
 
 /* ---- verdicts.c ---- */
 
+/* "Met: 2 min 3 s", with that text for its worst outage. It is not undecided. */
+const char *cs_weak_verdict(const struct cs_weak_words *words,
+                            const struct cs_single_standing *verdict, const char *outage);
+
 /* Sets `judged` of a summary that has its rows. */
 void cs_weak_select_verdicts(struct cs_weak_summary *summary);
 

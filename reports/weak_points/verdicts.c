@@ -1,4 +1,5 @@
 /* The verdicts on outage limits by type of failure: in words, and as tables. */
+#include "reports/language/numbers.h"
 #include "reports/language/tasks.h"
 #include "reports/weak_points/layout.h"
 
@@ -33,6 +34,19 @@ const char *cs_weak_bounded(const struct cs_weak_words *words,
     return cs_say_with_tasks(words->arena, words->language, outage, verdict->tasks);
 }
 
+const char *cs_weak_verdict(const struct cs_weak_words *words,
+                            const struct cs_single_standing *verdict, const char *outage)
+{
+    const enum cs_fixed_text text = verdict->result == CS_TARGET_MISSED ? CS_T_WEAK_IS_MISSED
+                                    : verdict->dark_servers > 0         ? CS_T_WEAK_IS_PARTLY
+                                    : verdict->is_narrow                ? CS_T_WEAK_IS_NARROW
+                                    : verdict->result == CS_TARGET_MET  ? CS_T_WEAK_IS_MET
+                                    : verdict->limit > 0                ? CS_T_WEAK_IS_UNTESTED
+                                                                        : CS_T_WEAK_IS_NOT_JUDGED;
+    return CS_WEAK_SAY(words, text, {"outage", outage},
+                       {"count", cs_say_whole(words->arena, verdict->dark_servers)});
+}
+
 static struct cs_weak_judgement judgement_of(const struct cs_weak_summary *summary,
                                              const struct cs_single_standing *verdict,
                                              bool is_video)
@@ -58,11 +72,7 @@ static struct cs_weak_judgement judgement_of(const struct cs_weak_summary *summa
                                        {"frequency", it.frequency}, {"machine", service->machine});
         }
     }
-    static const enum cs_fixed_text texts[] = {[CS_TARGET_NONE] = CS_T_WEAK_IS_NOT_JUDGED,
-                                               [CS_TARGET_MET] = CS_T_WEAK_IS_MET,
-                                               [CS_TARGET_MISSED] = CS_T_WEAK_IS_MISSED};
-    it.text = CS_WEAK_SAY(words, verdict->is_narrow ? CS_T_WEAK_IS_NARROW : texts[verdict->result],
-                          {"outage", it.outage});
+    it.text = cs_weak_verdict(words, verdict, it.outage);
     return it;
 }
 
@@ -106,7 +116,7 @@ static enum cs_ink ink_of(const struct cs_weak_judgement *judgement)
     static const enum cs_ink inks[] = {[CS_TARGET_NONE] = CS_INK_FAINT,
                                        [CS_TARGET_MET] = CS_INK_GOOD,
                                        [CS_TARGET_MISSED] = CS_INK_BAD};
-    return inks[judgement->verdict->result];
+    return judgement->verdict->dark_servers > 0 ? CS_INK_DOUBT : inks[judgement->verdict->result];
 }
 
 static const char *with_limit(const struct cs_weak_words *words, const char *text, cs_time limit)
@@ -161,7 +171,11 @@ void cs_weak_add_verdicts(const struct cs_weak_layout *layout)
     }
     cs_doc_table(document, NULL, columns, 1 + count);
     for (size_t t = 0; t < chosen[0]->n_types; t++) {
-        if (is_harmless_rest(chosen, count, t)) {
+        bool has_limit = false;
+        for (size_t k = 0; k < count; k++) {
+            has_limit = has_limit || chosen[k]->types[t].verdict->limit > 0;
+        }
+        if (!has_limit || is_harmless_rest(chosen, count, t)) {
             continue;
         }
         cs_doc_add(document, cs_failure_types[chosen[0]->types[t].verdict->type].label,
@@ -177,7 +191,7 @@ void cs_weak_add_verdicts(const struct cs_weak_layout *layout)
             cs_doc_add(document, text, ink_of(it), 0);
         }
     }
-    if (count < layout->summary->n_judged) {
+    if (!cs_doc_drop_if_empty(document) && count < layout->summary->n_judged) {
         cs_doc_text(document, CS_INK_FAINT,
                     CS_WEAK_SAY(words, CS_T_WEAK_MORE_TARGETS,
                                 {"count", cs_doc_number(document, count)},

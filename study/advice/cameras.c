@@ -15,8 +15,7 @@ static int64_t price_of(const struct cs_evidence *e, enum cs_remedy_id remedy)
     return cs_quote_of(e->scenario->design, e->prices, e->n_prices, &one).cents;
 }
 
-/* The most cameras whose cards cost less than a hot standby; without prices -1. */
-static int64_t break_even(const struct cs_evidence *e)
+int64_t cs_cards_break_even(const struct cs_evidence *e)
 {
     int64_t card = price_of(e, CS_R_EDGE_STORAGE);
     int64_t server = price_of(e, CS_R_HOT_STANDBY);
@@ -94,7 +93,7 @@ static bool frees_standby(const struct cs_evidence *e, const bool *wants, int re
     if (!wants[recorder]) {
         return cs_needs_cards(e, recorder) || !keeps_cold || it->n_standbys == 0;
     }
-    return it->cameras <= break_even(e) &&
+    return it->cameras <= cs_cards_break_even(e) &&
            count_larger(e, wants, recorder) >= design->xprotect.n_standbys - keeps_cold;
 }
 
@@ -107,11 +106,11 @@ static bool is_chosen(const struct cs_evidence *e, const bool *wants, int record
         return false;
     }
     if (choice >= SMALLEST) {
-        return design->xprotect.counts_cameras && break_even(e) >= 0 &&
+        return design->xprotect.counts_cameras && cs_cards_break_even(e) >= 0 &&
                frees_standby(e, wants, recorder, choice == SMALLEST);
     }
     if (choice == CHEAPER && (!design->xprotect.counts_cameras || it->hot_standby != CS_NONE ||
-                              it->cameras > break_even(e))) {
+                              it->cameras > cs_cards_break_even(e))) {
         return false;
     }
     return choice == ALL ||

@@ -131,4 +131,8 @@ const char *cs_advice_downtime(const struct cs_story *story, cs_time span, bool 
 const char *cs_advice_effect(struct cs_arena *arena, enum cs_fixed_text text, const char *name,
                              const char *before, const char *after);
 
+/* The most cameras whose cards cost less than a hot standby; without prices -1. No other price
+ * changes what is proposed. */
+int64_t cs_cards_break_even(const struct cs_evidence *e);
+
 #endif

@@ -21,9 +21,8 @@ struct advisor {
     cs_time total; /* downtime of all services in the run */
     struct cs_trials trials;
     size_t measured; /* the service that the trials are ranked by, once there is a result */
-    /* Of the repetitions: the scenario, its saving in the run itself, and the total downtimes. */
     struct cs_replications repeated;
-    cs_time saved, totals[CS_ADVICE_RUNS];
+    cs_time *totals; /* of those, as in a trial */
     struct cs_advice_list *result;
     bool is_solved; /* a recommended change of the design at least halves the downtime */
 };
@@ -90,6 +89,15 @@ static void compare_verdicts(const struct cs_judgement *before, const struct cs_
     trial->spoils = worse;
 }
 
+static cs_time *unknown_totals(struct cs_arena *arena)
+{
+    cs_time *totals = CS_NEW_ARRAY(arena, cs_time, CS_ADVICE_RUNS);
+    for (size_t i = 0; i < CS_ADVICE_RUNS; i++) {
+        totals[i] = -1;
+    }
+    return totals;
+}
+
 /* A target counts as fixed only if other replications meet it, too. */
 static void confirm_fixes(const struct advisor *advisor, struct cs_trial *trial)
 {
@@ -101,6 +109,7 @@ static void confirm_fixes(const struct advisor *advisor, struct cs_trial *trial)
         struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
         const struct cs_story *story = cs_trial_story(arena, trial->scenario, options, i);
         struct cs_trial other = {0};
+        trial->totals[i] = add_up(advisor, story, NULL);
         compare_verdicts(advisor->run->judgement, cs_oracle_judge(arena, story->trace), &other);
         trial->fixes = !other.spoils && other.fixes < trial->fixes ? other.fixes : trial->fixes;
         cs_arena_free(arena);
@@ -133,6 +142,7 @@ static bool run_trials(struct advisor *advisor, size_t room)
         trials->list[trials->count] = (struct cs_trial){
             .candidate = &candidates.list[i],
             .scenario = cs_changed_run(arena, advisor->run, candidates.list[i].changes),
+            .totals = unknown_totals(arena),
             .downtime = CS_NEW_ARRAY(arena, struct cs_downtime, advisor->services.count)};
         trials->count += trials->list[trials->count].scenario != NULL;
     }
@@ -140,13 +150,11 @@ static bool run_trials(struct advisor *advisor, size_t room)
     return !cs_batch_run(advisor->workers, &batch).interrupted;
 }
 
-/* A job writes only its own total. That of the run itself is known. */
+/* A job writes only its own total. */
 static const void *run_replication(void *context, size_t job, struct cs_arena *arena)
 {
     struct advisor *advisor = context;
-    if (job == advisor->run->options.replication) {
-        advisor->totals[job] = advisor->total - advisor->saved;
-    } else {
+    if (advisor->totals[job] < 0) {
         const struct cs_trace *trace = cs_replication_trace(arena, &advisor->repeated,
                                                             (uint32_t)job);
         advisor->totals[job] = add_up(advisor, cs_story_new(arena, trace), NULL);
@@ -169,7 +177,11 @@ static bool find_median(struct advisor *advisor, const struct cs_trial *trial, c
     advisor->repeated = cs_replications_of(advisor->arena,
                                            trial == NULL ? advisor->run->scenario : trial->scenario,
                                            advisor->run->options);
-    advisor->saved = trial == NULL ? 0 : trial->saved;
+    advisor->totals = trial == NULL ? unknown_totals(advisor->arena) : trial->totals;
+    if (advisor->run->options.replication < CS_ADVICE_RUNS) {
+        advisor->totals[advisor->run->options.replication] = advisor->total -
+                                                             (trial == NULL ? 0 : trial->saved);
+    }
     if (cs_batch_run(advisor->workers, &batch).interrupted) {
         return false;
     }

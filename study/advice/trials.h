@@ -24,6 +24,7 @@ struct cs_trial {
     bool spoils;                        /* something fails that did not */
     size_t fixes;                   /* missed targets that are met; 1 for a removed weak point */
     cs_time gain, saved;            /* less downtime of the measured service; of all */
+    cs_time *totals;                /* of a run: of all services, by replication; -1: unknown */
     struct cs_downtime *downtime;   /* of a run, by service */
     const struct cs_sizing *sizing; /* of a campaign of full length */
     size_t order;                   /* decides between equal ones; cs_trials_rank sets it */

@@ -66,7 +66,7 @@ static struct rank rank_of(const struct cs_contender *it, const bool *decides, s
 {
     const struct cs_goals *goals = it->cases.goals;
     struct rank rank = {.downtime = i == AS_SIMULATED ? it->way->service->downtime_us.value
-                                                      : cs_downtime_in(it->way->service, i),
+                                                      : cs_downtime_in(it->service, i),
                         .way = it->way};
     int deciding = 0, met = 0, usually_met = 0;
     for (size_t g = 0; g < goals->count; g++) {
@@ -169,7 +169,7 @@ void cs_ways_choose(struct cs_arena *arena, const struct cs_contender *contender
     }
     for (size_t k = 0; k < count; k++) {
         contenders[k].way->chance = cs_chance_of(&best, (uint8_t)k);
-        cs_weigh_inputs(&best, contenders[k].way->service);
+        cs_weigh_inputs(&best, contenders[k].service);
         cs_weigh_design(&best, &contenders[k].cases);
     }
     result->measure = result->choice->chance < CS_NEARLY_ALL ? best.measure : NULL;

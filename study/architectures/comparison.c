@@ -1,12 +1,14 @@
 /* Completes the ways with what a comparison shows of each. */
 #include "study/architectures/comparison.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 #include "models/actions/hazards.h"
 #include "study/advice/candidates.h"
 #include "study/architectures/outages.h"
 #include "study/architectures/ways.h"
+#include "study/evaluation/remembered.h"
 
 /* The service by which designs are compared, or all of its pool. */
 static struct cs_subject compared_subject(struct cs_arena *arena, const struct cs_sizing *sizing,
@@ -35,7 +37,8 @@ static void name_controller(struct cs_arena *arena, const struct cs_design *desi
 }
 
 /* Whole rounds of updates on the central servers, monthly as Microsoft releases them. */
-static double patching_of(struct cs_arena *arena, const struct cs_built_way *built)
+static double patching_of(struct cs_arena *arena, const struct cs_built_way *built,
+                          struct cs_memo memo)
 {
     enum { YEARS = 5 };
     const struct cs_change monthly = {"Failures",
@@ -47,27 +50,11 @@ static double patching_of(struct cs_arena *arena, const struct cs_built_way *bui
     const struct cs_scenario *scenario = cs_source_campaign(arena, built->source,
                                                             (struct cs_changes){&monthly, 1}, NULL);
     CS_ASSERT(scenario != NULL);
-    const struct cs_sizing *sizing = cs_plain_years(arena, scenario, YEARS);
+    const struct cs_sizing *sizing = cs_plain_years(arena, scenario, YEARS,
+                                                    cs_memo_for(memo, "patching"));
     const struct cs_sizing_service *own = cs_sizing_most_down(
         sizing, service->id != NULL ? service->id : service->subject);
     return own == NULL ? 0.0 : own->downtime_us.value;
-}
-
-/* Another way may have a setting only because it needs it, and so look better than it is. */
-static void find_reserve(struct cs_found_way *it)
-{
-    const double least_share = 0.1;
-    struct cs_way *way = &it->built.way;
-    const struct cs_goals *goals = &it->search->evaluator->goals;
-    for (size_t s = 0; s < goals->n_subjects; s++) {
-        if (cs_is_same_service_family(goals->subjects[s].id, way->service->subject)) {
-            double share = 0;
-            const struct cs_upgrade *best = cs_search_reserve(it->search, it->set, s, &share);
-            way->reserve = share >= least_share ? best : NULL;
-            way->reserve_us = share * way->service->downtime_us.value;
-            return;
-        }
-    }
 }
 
 /* False when the user interrupted it. */
@@ -82,10 +69,13 @@ static bool complete(struct cs_arena *arena, struct cs_found_way *it,
     name_controller(arena, evaluation->scenario->design, way->causes);
     way->method = cs_method_option(evaluation);
     way->sizing = evaluation->sizing;
-    way->patching_us = patching_of(arena, &it->built);
+    struct cs_workers own = *workers;
+    own.memo = cs_memo_for(cs_memo_with_limits(evaluation->memo, it->cases.goals), "way %" PRIx64,
+                           cs_hash_text(way->service->subject));
+    way->patching_us = patching_of(arena, &it->built, own.memo);
     way->calm = cs_variant_story(
         arena, &(struct cs_variant){.scenario = evaluation->scenario, .until = CS_FIRST_FAULT});
-    return cs_way_find_outages(arena, evaluation->scenario, &subject, workers, way);
+    return cs_way_find_outages(arena, evaluation->scenario, &subject, &own, way);
 }
 
 static struct cs_compared compare_years(struct cs_arena *arena, struct cs_ways *ways)
@@ -111,9 +101,6 @@ static void list_ways(struct cs_arena *arena, struct cs_ways *ways)
     struct cs_way *list = CS_NEW_ARRAY(arena, struct cs_way, CS_WAYS);
     for (size_t i = 0; i < ways->count; i++) {
         const struct cs_way *way = &ways->found[i].built.way;
-        if (way == result->choice && ways->found[i].search != NULL) {
-            find_reserve(&ways->found[i]);
-        }
         list[i] = *way;
         result->choice = result->choice == way ? &list[i] : result->choice;
         result->unpriced = result->unpriced == way ? &list[i] : result->unpriced;

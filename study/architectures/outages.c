@@ -96,6 +96,17 @@ static struct cs_way_outage worst_server(const struct cs_weak_search *search,
     return worst;
 }
 
+static void walk_servers(struct cs_memo_walk *walk, void *result)
+{
+    struct cs_way *way = result;
+    struct cs_way_outage *const both[] = {&way->server_failure, &way->patching};
+    for (size_t i = 0; i < CS_LEN(both); i++) {
+        CS_MEMO_VALUE(walk, *both[i]);
+        both[i]->fault = cs_memo_text(walk, both[i]->fault);
+        both[i]->title = cs_memo_text(walk, both[i]->title);
+    }
+}
+
 /* ---- Data ---- */
 
 /* Also if nobody knows how often. A mirrored disk has no rate because its arrays fail instead. */
@@ -206,8 +217,11 @@ bool cs_way_find_outages(struct cs_arena *arena, const struct cs_scenario *scena
         return false;
     }
     list_single_points(search, subject, way);
-    way->server_failure = worst_server(search, subject, CS_V_POWER_LOSS);
-    way->patching = worst_server(search, subject, CS_V_INSTALL_UPDATES);
+    if (!cs_memo_recall(workers->memo, arena, walk_servers, way)) {
+        way->server_failure = worst_server(search, subject, CS_V_POWER_LOSS);
+        way->patching = worst_server(search, subject, CS_V_INSTALL_UPDATES);
+        cs_memo_keep(workers->memo, walk_servers, way);
+    }
     way->loss = worst_loss(search);
     return true;
 }

@@ -77,7 +77,7 @@ struct cs_way {
     struct cs_way_outage server_failure, patching; /* 90th percentile, of the worst server */
     double patching_us; /* planned downtime a year: as the design says, else with monthly rounds */
     struct cs_way_loss loss;
-    /* Of the choice: a setting that no target needs, and its saving a year. NULL: none matters. */
+    /* A setting that no target needs, and its saving a year. NULL: none matters. */
     const struct cs_upgrade *reserve;
     double reserve_us;
     const struct cs_way_outage *single_points; /* hardware whose failure lasts, by type */
@@ -120,11 +120,13 @@ struct cs_other_architecture {
     enum cs_other_reason {
         CS_OTHER_MEETS_MORE,
         CS_OTHER_CHEAPER, /* it meets as many targets for less */
+        CS_OTHER_SMALLER, /* the same with fewer purchases, where prices are missing */
         CS_OTHER_CLOSER, /* it does no worse for the targets, and has less downtime or costs less */
-        CS_OTHER_UNPRICED, /* it is not the choice, but may be once its price is known */
+        CS_OTHER_UNPRICED, /* whether it costs less depends on a missing price */
         CS_OTHER_REASONS
     } reason;
-    struct cs_price present_price; /* of the present way with its changes, counted alike */
+    struct cs_way present; /* with its changes, priced alike */
+    bool changes_edition;  /* that price is for a lower edition than the design has */
 };
 
 #endif

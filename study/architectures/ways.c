@@ -4,6 +4,7 @@
 #include "reports/language/folders.h"
 #include "study/architectures/choice.h"
 #include "study/architectures/outages.h"
+#include <string.h>
 
 struct finding {
     struct cs_arena *arena;
@@ -54,6 +55,15 @@ static int64_t apply_budget(const struct finding *f, struct cs_found_way *it)
 
 /* ---- One way ---- */
 
+static void contend_with(const struct finding *f, struct cs_found_way *it,
+                         const struct cs_evaluation *evaluation)
+{
+    const struct cs_sizing *sizing = cs_full_sizing(evaluation);
+    const struct cs_sizing_service *login = cs_sizing_most_down(sizing, "client/Log in");
+    it->service = f->service != NULL || login == NULL ? cs_sizing_compared(sizing) : login;
+    it->cases = cs_design_cases_of(f->arena, f->goals, evaluation->judged.standings, sizing);
+}
+
 static void set_figures(const struct finding *f, struct cs_found_way *it,
                         const struct cs_combination *changes,
                         const struct cs_evaluation *evaluation)
@@ -68,10 +78,8 @@ static void set_figures(const struct finding *f, struct cs_found_way *it,
     way->price = cs_prices_add(f->arena, it->base, changes->price);
     way->estimate = estimate_of(f, way->price);
     way->standings = evaluation->judged.standings;
-    const struct cs_sizing *sizing = cs_full_sizing(evaluation);
-    const struct cs_sizing_service *login = cs_sizing_most_down(sizing, "client/Log in");
-    way->service = f->service != NULL || login == NULL ? cs_sizing_compared(sizing) : login;
-    it->cases = cs_design_cases_of(f->arena, f->goals, way->standings, sizing);
+    contend_with(f, it, evaluation);
+    way->service = it->service;
     way->chances = cs_chances_of(f->arena, &it->cases);
     it->evaluation = evaluation;
 }
@@ -319,6 +327,56 @@ static bool try_lean(struct finding *f)
     return true;
 }
 
+static bool has_improvement(const struct cs_way *way, const struct cs_upgrade *upgrade)
+{
+    bool has = false;
+    for (size_t i = 0; i < way->n_improvements; i++) {
+        has = has || strcmp(way->improvements[i].id, upgrade->id) == 0;
+    }
+    return has;
+}
+
+/* Sets the free setting that would save the way a tenth of its downtime or more. */
+static void find_reserve(const struct finding *f, struct cs_found_way *it)
+{
+    const double least_share = 0.1;
+    struct cs_way *way = &it->built.way;
+    for (size_t s = 0; s < f->goals->n_subjects; s++) {
+        if (cs_is_same_service_family(f->goals->subjects[s].id, way->service->subject)) {
+            double share = 0;
+            const struct cs_upgrade *best = cs_search_reserve(it->search, it->set, s, &share);
+            way->reserve = share >= least_share ? best : NULL;
+            way->reserve_us = share * way->service->downtime_us.value;
+            return;
+        }
+    }
+}
+
+/* A way has a setting only if it needs it, and must not win plausible cases by that. So its equals
+ * contend with that setting, too. False when the user interrupted it. */
+static bool share_settings(const struct finding *f, struct cs_found_way *it)
+{
+    struct cs_way *way = &it->built.way;
+    const int faults = cs_score_of(f->goals, way->standings).faults;
+    bool is_shared = false;
+    find_reserve(f, it);
+    for (size_t i = 0; way->reserve != NULL && i < f->ways->count; i++) {
+        const struct cs_way *other = &f->ways->found[i].built.way;
+        is_shared |= has_improvement(other, way->reserve) &&
+                     cs_score_of(f->goals, other->standings).faults <= faults;
+    }
+    if (!is_shared) {
+        return true;
+    }
+    const struct cs_confirmed *equal = cs_search_confirm(
+        it->search, it->set | cs_only((size_t)(way->reserve - it->search->upgrades->list)));
+    if (equal != NULL) {
+        contend_with(f, it, equal->evaluation);
+        way->reserve_us = way->service->downtime_us.value - it->service->downtime_us.value;
+    }
+    return equal != NULL;
+}
+
 /* A comparison chooses a plan with a forbidden part only if nothing else is left. */
 static void choose(const struct finding *f)
 {
@@ -327,12 +385,12 @@ static void choose(const struct finding *f)
     for (struct cs_found_way *it = f->ways->found; it < f->ways->found + f->ways->count; it++) {
         if (it->evaluation != NULL && it->built.way.budget == CS_BUDGET_KEPT &&
             !(f->wants_all && it->built.way.is_forbidden)) {
-            contenders[count++] = (struct cs_contender){&it->built.way, it->cases};
+            contenders[count++] = (struct cs_contender){&it->built.way, it->cases, it->service};
         }
     }
     if (count == 0) {
         struct cs_found_way *it = f->ways->present;
-        contenders[count++] = (struct cs_contender){&it->built.way, it->cases};
+        contenders[count++] = (struct cs_contender){&it->built.way, it->cases, it->service};
     }
     struct cs_architectures *result = f->ways->result;
     cs_ways_choose(f->arena, contenders, count, result);
@@ -386,6 +444,9 @@ static bool find(struct finding *f, struct cs_search *own, const struct cs_confi
         is_whole = search_in(f, it);
     }
     is_whole = is_whole && try_lean(f);
+    for (size_t i = 0; is_whole && f->wants_all && i < f->ways->count; i++) {
+        is_whole = share_settings(f, &f->ways->found[i]);
+    }
     if (is_whole) {
         choose(f);
     }
@@ -415,6 +476,25 @@ static const struct cs_found_way *worth_naming(const struct finding *f)
     return NULL;
 }
 
+static enum cs_other_reason reason_for(const struct finding *f, const struct cs_way *way,
+                                       const struct cs_way *present)
+{
+    const struct cs_way_score score = cs_score_of(f->goals, way->standings);
+    if (way != f->ways->result->choice) {
+        return CS_OTHER_UNPRICED;
+    }
+    if (score.faults < cs_score_of(f->goals, present->standings).faults &&
+        cs_count_standings(way->standings, f->goals->count, CS_TARGET_MET) > 0) {
+        return CS_OTHER_MEETS_MORE;
+    }
+    if (!score.is_settled || cs_prices_compare(&way->estimate, &present->estimate) >= 0) {
+        return CS_OTHER_CLOSER;
+    }
+    return way->price.unpriced == 0 && way->price.cents <= present->price.cents ? CS_OTHER_CHEAPER
+           : way->price.purchases < present->price.purchases                    ? CS_OTHER_SMALLER
+                                                                                : CS_OTHER_UNPRICED;
+}
+
 static const struct cs_other_architecture *describe(const struct finding *f,
                                                     const struct cs_found_way *it)
 {
@@ -425,17 +505,10 @@ static const struct cs_other_architecture *describe(const struct finding *f,
         f->arena,
         &(struct cs_variant){.scenario = it->evaluation->scenario, .until = CS_FIRST_FAULT});
     other->way.loss = cs_way_loss_of(f->arena, it->evaluation->scenario);
-    other->present_price = present->price;
-    const struct cs_way_score score = cs_score_of(f->goals, other->way.standings);
-    const bool meets_any = cs_count_standings(other->way.standings, f->goals->count,
-                                              CS_TARGET_MET) > 0;
-    other->reason = &it->built.way != f->ways->result->choice ? CS_OTHER_UNPRICED
-                    : meets_any && score.faults < cs_score_of(f->goals, present->standings).faults
-                        ? CS_OTHER_MEETS_MORE
-                    : score.is_settled &&
-                            cs_prices_compare(&other->way.estimate, &present->estimate) < 0
-                        ? CS_OTHER_CHEAPER
-                        : CS_OTHER_CLOSER;
+    other->present = *present;
+    other->changes_edition = f->ways->present->built.design->sql.edition !=
+                             f->ways->present->evaluation->scenario->design->sql.edition;
+    other->reason = reason_for(f, &it->built.way, present);
     return other;
 }
 

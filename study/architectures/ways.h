@@ -13,7 +13,9 @@ struct cs_found_way {
     const struct cs_evaluation *evaluation; /* of its best design; NULL: it had no chance */
     struct cs_search *search;               /* that found it, as this set of its upgrades */
     cs_upgrade_set set;
-    struct cs_design_cases cases; /* of that */
+    /* As in struct cs_contender. */
+    struct cs_design_cases cases;
+    const struct cs_sizing_service *service;
 };
 
 struct cs_ways {

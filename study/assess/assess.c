@@ -7,7 +7,7 @@
 #include "campaign/uncertainty.h"
 #include "study/architectures/ways.h"
 #include "study/assess/choice.h"
-#include "study/assess/operators.h"
+#include "study/assess/premises.h"
 #include "study/assess/progress.h"
 #include "study/assess/stages.h"
 #include "study/evaluation/chances.h"
@@ -346,7 +346,7 @@ const struct cs_assessment *cs_assess(struct cs_arena *arena,
                                                &ends.after->combination->standings[g]);
     }
     begin_stage(request, STAGE_DOUBTS);
-    cs_operators_try(search, ends.after->set, it);
+    cs_premises_try(search, ends.after->set, it);
     add_doubts(arena, it);
     add_search(&ends, it);
     return it;

@@ -3,8 +3,8 @@
  *
  * upgrades.h lists the changes, and search.h finds the best of their combinations. space.h,
  * progress.h, choice.h and steps.h do that for it, and know nothing of clusters. stages.h has the
- * figures of the steps. doubts.h varies the failure rates, and operators.h the place of the control
- * room. study/architectures/ repeats the search in the other architectures. */
+ * figures of the steps. premises.h varies what the design leaves open.
+ * study/architectures/ repeats the search in the other architectures. */
 #ifndef CS_STUDY_ASSESS_H
 #define CS_STUDY_ASSESS_H
 

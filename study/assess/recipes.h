@@ -4,10 +4,12 @@
 
 #include "study/advice/finders.h"
 #include "study/assess/upgrades.h"
+#include "study/memo.h"
 
 /* The changes of the sets that were made, as a tree: each is its parent's with a later upgrade. */
 struct cs_made_changes {
     struct cs_arena *arena;
+    struct cs_memo memo; /* of the root: for the design with its limits, once a search has begun */
     const struct cs_changes *changes; /* NULL: the set is not possible */
     struct cs_made_changes *with[CS_UPGRADES_MAX];
 };
@@ -23,6 +25,7 @@ struct cs_upgrade_recipes {
     struct cs_made_changes *made;
     const struct cs_change_cost *prices; /* of --price */
     size_t n_prices;
+    int64_t break_even;             /* of cs_cards_break_even */
     struct cs_change_cost currency; /* one of the prices; its `text` is NULL if there is none */
 };
 

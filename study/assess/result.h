@@ -83,9 +83,9 @@ struct cs_doubt_case {
     bool needs_no_change;               /* the design as it is would do as well */
 };
 
-/* A place of the operators that changes the answer, where the design gives them none. */
-struct cs_operator_case {
-    const char *domain;         /* "Room B" */
+/* A place of the operators or cameras that changes the answer, where the design gives them none. */
+struct cs_premise_case {
+    const char *place;          /* "Room B"; a network */
     size_t subject;             /* that suffers, with the steps */
     const struct cs_goal *goal; /* NULL: there are no targets */
     bool is_lost;               /* it is no longer met; else it is missed by notably more */
@@ -138,7 +138,8 @@ struct cs_assessment {
     double search_years; /* simulated for each that was tried; 0: the table sufficed */
     const struct cs_doubt_case *doubts;
     size_t n_doubts;
-    const struct cs_operator_case *operators; /* NULL: their place is known, or decides nothing */
+    const struct cs_premise_case *operators; /* NULL: their place is known, or decides nothing */
+    const struct cs_premise_case *cameras;   /* the same */
     const char *backup_premise;    /* a sentence: what a met target assumes about backups; NULL */
     const struct cs_price *budget; /* NULL: there is none */
     /* If the budget limits the answer: what the next money buys, and the answer without a limit. */

@@ -6,6 +6,7 @@
 #include "scenarios/check/check.h"
 #include "study/assess/choice.h"
 #include "study/assess/progress.h"
+#include "study/assess/recipes.h"
 #include "study/evaluation/remembered.h"
 
 enum {
@@ -53,6 +54,7 @@ struct cs_search *cs_search_new(struct cs_arena *arena, const struct cs_evaluato
     search->serial = cs_serial_workers;
     search->serial.memo = search->workers.memo = cs_memo_of_design(evaluator->plan.workers.memo,
                                                                    upgrades->source, evaluator);
+    upgrades->recipes->made->memo = cs_memo_with_limits(search->workers.memo, &evaluator->goals);
     cs_screening_begin(search, left_out);
     restart(search);
     return search;
@@ -270,7 +272,8 @@ const struct cs_upgrade *cs_search_reserve(struct cs_search *search, cs_upgrade_
     for (cs_upgrade_set left = search->problem.upgrades & ~set; left != 0; left &= left - 1) {
         const size_t upgrade = cs_first_upgrade(left);
         sets[count] = set | cs_only(upgrade);
-        count += search->upgrades->list[upgrade].price.purchases == 0;
+        count += search->upgrades->list[upgrade].price.purchases == 0 &&
+                 search->upgrades->list[upgrade].price.cents == 0;
     }
     cs_space_evaluate(search->space, sets, count);
     const struct cs_screened *base = cs_screened_of(search, set);

@@ -65,7 +65,7 @@ const struct cs_confirmed *cs_search_best(struct cs_search *search);
 
 const struct cs_confirmed *cs_search_confirm(struct cs_search *search, cs_upgrade_set set);
 
-/* The upgrade without a purchase that, added to the set, saves the subject most downtime by the
+/* The free setting that, added to the set, saves the subject most downtime by the
  * screening, and the `share` that it saves. NULL also if none saves any. */
 const struct cs_upgrade *cs_search_reserve(struct cs_search *search, cs_upgrade_set set,
                                            size_t subject, double *share);

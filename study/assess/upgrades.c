@@ -1,10 +1,12 @@
 /* Lists what can be changed in a design, and joins the changes of a combination. */
+#include <inttypes.h>
 #include <string.h>
 
 #include "study/advice/prices.h"
 #include "study/advice/trials.h"
 #include "study/assess/recipes.h"
 #include "study/assess/space.h"
+#include "study/evaluation/remembered.h"
 
 enum { USERS_MOST = 18 }; /* changes of the user's own */
 
@@ -251,6 +253,7 @@ bool cs_upgrades_find(struct cs_arena *arena, const struct cs_source *source,
     if (listing.evidence.scenario == NULL) {
         return false;
     }
+    recipes->break_even = cs_cards_break_even(&listing.evidence);
     add_remedies(&listing);
     if (!add_users(&listing, wishes, diags)) {
         return false;
@@ -325,9 +328,26 @@ static bool keeps_price(const struct cs_candidate *recipe, int purchases)
     return is_exact ? purchases == recipe->purchases : purchases <= recipe->purchases;
 }
 
-/* The changes with one more upgrade, in the memory's arena. NULL: it has no place after them. */
-static const struct cs_changes *extended(const struct cs_upgrades *upgrades, struct cs_changes made,
-                                         const struct cs_candidate *recipe)
+/* An upgrade's own changes, after others. */
+struct addition {
+    bool fits;
+    struct cs_changes changes;
+};
+
+static void walk_addition(struct cs_memo_walk *walk, void *result)
+{
+    struct addition *it = result;
+    CS_MEMO_VALUE(walk, *it);
+    struct cs_change *list = cs_memo_list(walk, it->changes.list, it->changes.count * sizeof *list);
+    for (size_t i = 0; i < it->changes.count; i++) {
+        list[i].path = cs_memo_text(walk, list[i].path);
+        list[i].value = cs_memo_text(walk, list[i].value);
+    }
+    it->changes.list = list;
+}
+
+static struct addition addition_of(const struct cs_upgrades *upgrades, struct cs_changes made,
+                                   const struct cs_candidate *recipe)
 {
     struct cs_arena *arena = upgrades->recipes->made->arena;
     struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
@@ -349,8 +369,25 @@ static const struct cs_changes *extended(const struct cs_upgrades *upgrades, str
         own = (struct cs_changes){list, candidate.changes.count};
     }
     cs_arena_free(scratch);
-    const struct cs_changes all = cs_changes_joined(arena, made, own);
-    return fits ? CS_COPY_ARRAY(arena, &all, 1) : NULL;
+    return (struct addition){fits, own};
+}
+
+/* The changes with one more upgrade, in the memory's arena. NULL: it has no place after them. */
+static const struct cs_changes *extended(const struct cs_upgrades *upgrades, struct cs_changes made,
+                                         const struct cs_candidate *recipe, struct cs_memo memo)
+{
+    struct cs_arena *arena = upgrades->recipes->made->arena;
+    struct addition own;
+    memo = cs_memo_for(cs_memo_with_changes(memo, made), "add %d %d %d %" PRId64,
+                       (int)recipe->remedy, (int)recipe->place, recipe->purchases,
+                       upgrades->recipes->break_even);
+    memo = cs_memo_with_changes(memo, recipe->changes);
+    if (!cs_memo_recall(memo, arena, walk_addition, &own)) {
+        own = addition_of(upgrades, made, recipe);
+        cs_memo_keep(memo, walk_addition, &own);
+    }
+    const struct cs_changes all = cs_changes_joined(arena, made, own.changes);
+    return own.fits ? CS_COPY_ARRAY(arena, &all, 1) : NULL;
 }
 
 bool cs_upgrades_changes(const struct cs_upgrades *upgrades, cs_upgrade_set set,
@@ -365,7 +402,8 @@ bool cs_upgrades_changes(const struct cs_upgrades *upgrades, cs_upgrade_set set,
     for (; set != 0; set &= set - 1) {
         const size_t next = cs_first_upgrade(set);
         if (made->with[next] == NULL) {
-            const struct cs_changes *more = extended(upgrades, *changes, &recipes->of[next]);
+            const struct cs_changes *more = extended(upgrades, *changes, &recipes->of[next],
+                                                     recipes->made->memo);
             made->with[next] = CS_NEW(made->arena, struct cs_made_changes);
             made->with[next]->arena = made->arena;
             made->with[next]->changes = more;

@@ -33,12 +33,13 @@ struct cs_plan_of_years cs_plan_for_years(uint64_t years, uint64_t seed, struct 
 
 /* `years` is zeroed, or a shorter campaign to extend. NULL: the user interrupted it. */
 static const struct cs_sizing *run_years(struct cs_arena *arena, const struct cs_scenario *scenario,
-                                         struct cs_plan_of_years plan, struct cs_years *years)
+                                         struct cs_plan_of_years plan, struct cs_memo memo,
+                                         struct cs_years *years)
 {
     const struct cs_years shorter = *years;
     cs_plan_of_years_fit(&plan, scenario);
     cs_years_begin(years, arena, scenario, CS_COPY_ARRAY(arena, &plan, 1));
-    if (!cs_years_recall(plan.workers.memo, years)) {
+    if (!cs_years_recall(memo, years)) {
         if (shorter.tally != NULL) {
             cs_years_extend(years, &shorter);
         }
@@ -46,7 +47,7 @@ static const struct cs_sizing *run_years(struct cs_arena *arena, const struct cs
         if (years->interrupted) {
             return NULL;
         }
-        cs_years_keep(plan.workers.memo, years);
+        cs_years_keep(memo, years);
     }
     return cs_campaign_size(arena, years->campaign, years->tally, false);
 }
@@ -59,19 +60,19 @@ static const struct cs_sizing *few_years(struct cs_arena *arena,
 {
     struct cs_plan_of_years plan = cs_plan_for_years(
         years, evaluator->plan.options.seed + (years == CS_FEW_YEARS ? SEARCH_SEED : 0), *workers);
-    plan.workers.memo.key = 0; /* only its causes are worth keeping */
     plan.options.method = CS_METHOD_CONTROLLED;
     plan.is_method_given = true;
-    return run_years(arena, scenario, plan, &(struct cs_years){0});
+    const struct cs_memo none = {0}; /* only its causes are worth keeping */
+    return run_years(arena, scenario, plan, none, &(struct cs_years){0});
 }
 
 const struct cs_sizing *cs_plain_years(struct cs_arena *arena, const struct cs_scenario *scenario,
-                                       uint32_t years)
+                                       uint32_t years, struct cs_memo memo)
 {
     struct cs_plan_of_years plan = cs_plan_for_years(years, scenario->seed, cs_serial_workers);
     plan.options.method = CS_METHOD_PLAIN;
     plan.is_method_given = true;
-    return run_years(arena, scenario, plan, &(struct cs_years){0});
+    return run_years(arena, scenario, plan, memo, &(struct cs_years){0});
 }
 
 /* Half of the interval is more than a tenth of the downtime, and than 5 minutes: both assumed. */
@@ -107,17 +108,18 @@ static void set_downtime(struct cs_arena *arena, const struct cs_goals *goals,
 /* Splitting makes the figures of all but one subject much less exact, and gives each design other
  * failures. False when the user interrupted it. */
 static bool confirm_years(struct cs_arena *arena, const struct cs_evaluator *evaluator,
-                          const struct cs_scenario *scenario, bool may_split, struct cs_memo memo,
+                          const struct cs_scenario *scenario, bool may_split,
                           struct cs_evaluation *it)
 {
     struct cs_plan_of_years plan = evaluator->plan;
-    plan.workers.memo = memo;
+    plan.workers.memo = it->memo;
     if (!may_split) {
         plan.options.method = cs_first_method(&plan);
         plan.is_method_given = true;
     }
     do {
-        it->sizing = run_years(arena, scenario, plan, &it->years);
+        it->sizing = run_years(arena, scenario, plan,
+                               cs_memo_with_limits(it->memo, &evaluator->goals), &it->years);
         if (it->sizing == NULL) {
             return false;
         }
@@ -169,7 +171,7 @@ static bool simulate(const struct order *order, struct cs_evaluation *it)
     it->scenario = scenario;
     const unsigned types = order->is_judged ? 0 : cs_types_with_limits(goals);
     const struct cs_screening wanted = {effort.downtime == CS_BY_TABLE && it->causes == NULL,
-                                        effort.has_all_runs ? 0 : types};
+                                        effort.has_all_runs ? 0 : types, false};
     if (wanted.has_downtime || wanted.types != 0) {
         it->table = cs_table_screen(arena, scenario, wanted);
     }
@@ -192,8 +194,7 @@ static bool simulate(const struct order *order, struct cs_evaluation *it)
     const struct cs_scenario *campaign = cs_source_campaign(arena, order->source, order->changes,
                                                             NULL);
     if (effort.downtime == CS_BY_YEARS) {
-        return confirm_years(arena, order->evaluator, campaign, effort.may_split,
-                             order->workers.memo, it);
+        return confirm_years(arena, order->evaluator, campaign, effort.may_split, it);
     }
     const struct cs_sizing *sizing = few_years(arena, order->evaluator, campaign, effort.years,
                                                &order->workers);
@@ -212,6 +213,7 @@ const struct cs_evaluation *cs_evaluate(struct cs_arena *arena,
     it->full = CS_NEW(arena, struct cs_sizing *);
     it->judged = cs_judged_new(arena, goals);
     const struct cs_memo memo = cs_memo_with_changes(workers->memo, changes);
+    it->memo = memo;
     order.workers.memo = cs_memo_with_limits(memo, goals);
     /* A confirmation needs its table and its years, which are kept where they are made. */
     const bool is_screening = effort.downtime != CS_BY_YEARS;

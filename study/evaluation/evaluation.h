@@ -41,6 +41,7 @@ struct cs_evaluation {
     const struct cs_estimate *downtimes;
     struct cs_judged judged;
     enum cs_target_result result; /* the worst of all goals */
+    struct cs_memo memo;          /* for further results of this design that no limit changes */
     /* Only after CS_BY_YEARS, or without a memo. */
     const struct cs_scenario *scenario; /* for single failures, with the seed */
     const struct cs_weak_search *table; /* of the failures that have a limit; NULL: none has */
@@ -60,7 +61,7 @@ const struct cs_evaluation *cs_evaluate(struct cs_arena *arena,
 
 /* A short campaign in this thread, for what hardly varies. */
 const struct cs_sizing *cs_plain_years(struct cs_arena *arena, const struct cs_scenario *scenario,
-                                       uint32_t years);
+                                       uint32_t years, struct cs_memo memo);
 
 /* The whole result of its years, in their arena, with the plausible cases. It is made once. */
 struct cs_sizing *cs_full_sizing(const struct cs_evaluation *evaluation);

@@ -72,6 +72,16 @@ struct cs_causes {
     size_t count;
 };
 
+/* Whether a limit for video is met only for some cameras. */
+static inline bool cs_leaves_cameras_dark(const struct cs_goal_standing *standings, size_t count)
+{
+    bool does = false;
+    for (size_t g = 0; g < count; g++) {
+        does = does || standings[g].all.dark_servers > 0;
+    }
+    return does;
+}
+
 static inline size_t cs_count_standings(const struct cs_goal_standing *standings, size_t count,
                                         enum cs_target_result result)
 {

@@ -51,6 +51,7 @@ struct mark {
     size_t count;                 /* of the failures that it stands for */
     double per_year;              /* misses by all of them; 0: they have no rate */
     bool is_always_out;
+    bool is_vacuous; /* the design leaves out the part by which it would do harm */
     const struct cs_weak_failure *failure; /* in the table, like `source`; NULL */
     const struct cs_weak_outage *source;
     double of_others; /* the part of `per_year` that spares the subject's worst server */
@@ -83,13 +84,13 @@ static void sort(struct mark *marks, size_t count)
 static void add_mark(struct cs_single_standing *standing, const struct mark *mark, cs_time limit,
                      bool is_close)
 {
-    if (standing->result == CS_TARGET_NONE) {
+    if (standing->result == CS_TARGET_NONE && !mark->is_vacuous) {
         const bool is_forced = cs_has_task(mark->outage.tasks, CS_TASK_FORCE_FAILOVER) &&
                                mark->outage.at_most < CS_TIME_MAX;
         *standing = (struct cs_single_standing){
             .result = mark->outage.missed ? CS_TARGET_MISSED : CS_TARGET_MET,
             .type = mark->type,
-            .limit = limit,
+            .n_failures = standing->n_failures,
             .is_always_out = mark->is_always_out,
             .failure = mark->failure,
             .outage = mark->source,
@@ -102,6 +103,7 @@ static void add_mark(struct cs_single_standing *standing, const struct mark *mar
             .tasks = is_forced ? mark->outage.tasks : 0};
     }
     standing->tasks |= standing->result == CS_TARGET_MET ? mark->outage.tasks : 0;
+    standing->limit = limit;
     standing->n_failures += mark->count;
     standing->n_missed_by += mark->outage.missed ? mark->count : 0;
     standing->misses += mark->outage.missed ? mark->per_year - mark->of_others : 0.0;
@@ -260,6 +262,10 @@ static size_t mark_outages(const struct cs_weak_search *search, const struct cs_
                                          .count = failure->stands_for,
                                          .is_always_out = true};
         }
+        marks[count].is_vacuous = marks[count].type == CS_AFTER_NETWORK &&
+                                  marks[count].outage.longest == 0 &&
+                                  cs_lacks_camera_network(search->scenario->design,
+                                                          subject->services[0]);
         count += failure->stands_for > 0 && (goal->types >> marks[count].type & 1) != 0 &&
                  (failure->planned || failure->after != CS_AFTER_MAINTENANCE);
     }
@@ -309,6 +315,40 @@ static const char *operators_lost(const struct cs_weak_search *search,
     return NULL;
 }
 
+/* Live video goes on without storage, and cameras that are off with their site don't count. */
+static void count_dark_servers(const struct cs_weak_search *search, size_t place, cs_time limit,
+                               struct cs_single_standing *standing)
+{
+    const struct cs_weak_failure *failure = &search->failures[place];
+    if (standing->result != CS_TARGET_MET ||
+        search->singles[place].failure->fault.steps->verb == CS_V_FAIL_VIDEO_STORAGE) {
+        return;
+    }
+    size_t dark = 0;
+    for (size_t i = 0; i < failure->n_outages; i++) {
+        const struct cs_weak_outage *it = &failure->outages[i];
+        if (it->service->rank == CS_SERVICE_RECORDING && (it->lasts || it->longest > limit) &&
+            (failure->lost_domain == CS_NONE ||
+             !is_lost_with(search->scenario->design, it->service, failure->lost_domain))) {
+            dark++;
+        }
+    }
+    standing->dark_servers = dark > standing->dark_servers ? dark : standing->dark_servers;
+}
+
+static void find_partial_video(const struct cs_weak_search *search, const struct cs_goal *goal,
+                               struct cs_goal_standing *standing)
+{
+    for (size_t i = 0; goal->allowed > 0 && i < search->count; i++) {
+        const enum cs_failure_type type = search->failures[i].planned ? CS_AFTER_MAINTENANCE
+                                                                      : search->failures[i].after;
+        if ((goal->types >> type & 1) != 0) {
+            count_dark_servers(search, i, goal->allowed, &standing->all);
+            count_dark_servers(search, i, goal->allowed, &standing->after[type]);
+        }
+    }
+}
+
 static void stand_in_outages(struct cs_arena *arena, const struct cs_goals *goals,
                              const struct cs_weak_search *search, enum cs_goal_test test,
                              struct cs_judged judged)
@@ -322,6 +362,10 @@ static void stand_in_outages(struct cs_arena *arena, const struct cs_goals *goal
         if (goals->tests[g] == test) {
             size_t count = mark_outages(search, &goals->subjects[goal->subject], goal, marks);
             judge(arena, goals, g, marks, count, judged);
+            if (cs_service_class_of(goals->subjects[goal->subject].services[0]) ==
+                CS_SERVICE_VIDEO) {
+                find_partial_video(search, goal, &judged.standings[g]);
+            }
             judged.standings[g].operators_lost = operators_lost(
                 search, &goals->subjects[goal->subject], goal);
         }
@@ -339,6 +383,7 @@ struct cs_single_standing cs_stand_after(struct cs_arena *arena, const struct cs
     stand_in_outages(arena, &goals, table, test, judged);
     struct cs_single_standing it = judged.standings->after[type];
     it.type = type;
+
     it.result = limit > 0 ? it.result : CS_TARGET_NONE;
     it.is_narrow = it.is_narrow && limit > 0;
     return it;
@@ -411,7 +456,7 @@ bool cs_stand_in_failures(struct cs_arena *arena, const struct cs_goals *goals,
         workers.memo = cs_memo_for(workers.memo, "unstored");
         const struct cs_weak_search *search =
             trial.is_screened
-                ? cs_table_screen(arena, scenario, (struct cs_screening){false, types})
+                ? cs_table_screen(arena, scenario, (struct cs_screening){.types = types})
                 : cs_weak_search_some(arena, scenario, &workers, types);
         if (search == NULL) {
             return false;

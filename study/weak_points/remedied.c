@@ -6,6 +6,7 @@
 #include "models/design/design.h"
 #include "reports/language/numbers.h"
 #include "study/advice/trials.h"
+#include "study/evaluation/failures/unstored.h"
 #include "study/evaluation/standings.h"
 #include "study/side_effects.h"
 #include "study/weak_points/search.h"
@@ -57,11 +58,11 @@ static struct counterparts counterparts_of(const struct cs_weak_search *own,
     return (struct counterparts){changed, has};
 }
 
-static const void *search_changed(void *context, size_t job, struct cs_arena *arena)
+/* Fills `rows` for those of the job. */
+static void search_in(struct cs_arena *arena, const struct rerun *r, size_t job,
+                      const struct cs_scenario *scenario, struct counterparts *rows)
 {
-    const struct rerun *r = context;
-    struct cs_weak_search *changed = cs_weak_search_begin(arena, &r->changed[job], r->own->runs);
-    struct counterparts *rows = CS_NEW_ARRAY(arena, struct counterparts, r->count);
+    struct cs_weak_search *changed = cs_weak_search_begin(arena, scenario, r->own->runs);
     for (size_t i = 0; i < r->count; i++) {
         if (r->job_of[i] == job) {
             rows[i] = counterparts_of(r->own, r->list[i].finding, changed);
@@ -76,6 +77,18 @@ static const void *search_changed(void *context, size_t job, struct cs_arena *ar
     }
     bool whole = cs_singles_simulate(changed, &cs_serial_workers);
     CS_ASSERT(whole);
+}
+
+/* The rows with the limits for outages, then with those for unstored data, if there are any. */
+static const void *search_changed(void *context, size_t job, struct cs_arena *arena)
+{
+    const struct rerun *r = context;
+    const struct cs_goals goals = cs_goals_of(arena, &r->changed[job]);
+    struct counterparts *rows = CS_NEW_ARRAY(arena, struct counterparts, 2 * r->count);
+    search_in(arena, r, job, &r->changed[job], rows);
+    if (cs_goals_have(&goals, CS_TEST_UNSTORED)) {
+        search_in(arena, r, job, cs_with_loss_as_outage(arena, &r->changed[job]), rows + r->count);
+    }
     return rows;
 }
 
@@ -99,17 +112,6 @@ struct left {
     cs_time missed;                      /* the limit that is exceeded; 0: none is */
 };
 
-/* The limit for the outage, or for the data that it keeps from being stored, which it exceeds. */
-static cs_time exceeded_limit(const struct cs_weak_outage *outage, enum cs_failure_type type)
-{
-    const struct cs_service_target *target = outage->service->target;
-    if (outage->missed || target == NULL) {
-        return outage->missed ? outage->limit : 0;
-    }
-    const cs_time limit = cs_unstored_limit(target, type);
-    return outage->longest > limit ? limit : 0;
-}
-
 static struct left left_of(struct counterparts row, const struct cs_weak_subject *subject,
                            const struct cs_weak_service *only)
 {
@@ -125,7 +127,7 @@ static struct left left_of(struct counterparts row, const struct cs_weak_subject
                 left.failure = failure;
                 left.outage = it;
             }
-            left.missed = left.missed > 0 ? left.missed : exceeded_limit(it, failure->after);
+            left.missed = left.missed == 0 && it->missed ? it->limit : left.missed;
         }
     }
     return left;
@@ -244,7 +246,8 @@ static const char *say_missed(struct cs_arena *arena, struct counterparts row)
                         : CS_FILLED(arena, language, CS_T_ADVICE_STILL_MISSED, {"list", list});
 }
 
-static void describe(const struct rerun *r, struct cs_row_advice it, struct counterparts row)
+static void describe(const struct rerun *r, struct cs_row_advice it, struct counterparts row,
+                     struct counterparts losses)
 {
     const struct cs_weak_service *service = service_with(row.changed, it.advice->service);
     if (service == NULL) { /* the change replaces it */
@@ -253,6 +256,7 @@ static void describe(const struct rerun *r, struct cs_row_advice it, struct coun
     const struct cs_weak_outage *outage = left_of(row, service->subject, NULL).outage;
     const char *effect = say_effect(r, it, row, service);
     const char *missed = say_missed(r->arena, row);
+    missed = missed == NULL && losses.changed != NULL ? say_missed(r->arena, losses) : missed;
     struct cs_advice_worst *worst = CS_NEW(r->arena, struct cs_advice_worst);
     *worst = (struct cs_advice_worst){.longest = outage == NULL ? 0 : outage->longest,
                                       .lasts = outage != NULL && outage->lasts,
@@ -268,7 +272,7 @@ static bool describe_rows(void *context, size_t job, const void *result)
     const struct counterparts *rows = result;
     for (size_t i = 0; i < r->count; i++) {
         if (r->job_of[i] == job) {
-            describe(r, r->list[i], rows[i]);
+            describe(r, r->list[i], rows[i], rows[r->count + i]);
         }
     }
     return true;

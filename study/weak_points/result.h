@@ -122,7 +122,7 @@ struct cs_weak_failure {
 
 /* How a design stands with a limit after the single failures of one type, or after all. */
 struct cs_single_standing {
-    enum cs_target_result result; /* NONE: the design has no such failure, or no limit for it */
+    enum cs_target_result result; /* NONE: no such failure tests it, or it has no limit for them */
     enum cs_failure_type type;    /* of the worst failure */
     cs_time limit;                /* 0: none applies */
     const char *worst;            /* the title of the worst failure; NULL: none has an effect */
@@ -134,6 +134,9 @@ struct cs_single_standing {
     bool is_narrow;     /* the limit for outages is met, but a rare run may miss it */
     bool is_always_out; /* also without a failure */
     size_t n_failures, n_missed_by;
+    /* A limit for video counts only the loss of all of it. This is the most recording servers that
+     * one failure leaves without a replacement for longer than a limit that is met. */
+    size_t dark_servers;
     double misses; /* a year, on the worst server, after the failures that have a rate */
     /* The worst in the table, as long as that exists; NULL: no failure interrupts the service. */
     const struct cs_weak_failure *failure;

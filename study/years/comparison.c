@@ -83,7 +83,8 @@ static void add_results(struct cs_arena *arena, const struct comparing *all,
         const struct cs_tally *tally = all->tally->tallies[i];
         struct cs_sizing *sizing = cs_campaign_size(arena, campaign, tally, result->interrupted);
         cs_sizing_add_left_out(arena, campaign->scenario->design, sizing);
-        result->agree = cs_years_judge(arena, campaign, sizing) && result->agree;
+        result->agree = cs_years_judge(arena, campaign, (struct cs_memo){0}, sizing) &&
+                        result->agree;
         sizing->reason = cs_reason_of_method(arena, all->plan, campaign, tally,
                                              all->designs[i].seen);
         comparison->designs[i] = result->designs[i] = sizing;

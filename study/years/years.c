@@ -430,7 +430,51 @@ static void add_review(struct cs_arena *arena, const struct cs_scenario *scenari
     sizing->review_command = scenario->review_command;
 }
 
-bool cs_years_judge(struct cs_arena *arena, const struct cs_campaign *campaign,
+static struct cs_state_costs *walk_costs(struct cs_memo_walk *walk, const struct cs_states *states,
+                                         const struct cs_state_costs *list, int count)
+{
+    const size_t size = (size_t)states->n_services * sizeof(double);
+    struct cs_state_costs *all = cs_memo_list(walk, list, (size_t)count * sizeof *all);
+    for (struct cs_state_costs *it = all; it < all + count; it++) {
+        if (it->extra != NULL) {
+            it->extra = cs_memo_list(walk, it->extra, size);
+            it->out = cs_memo_list(walk, it->out, size);
+            it->later = cs_memo_list(walk, it->later, size);
+        }
+    }
+    return all;
+}
+
+static void walk_states(struct cs_memo_walk *walk, void *result)
+{
+    struct cs_states *it = result;
+    CS_MEMO_VALUE(walk, *it);
+    it->hazards = cs_memo_list(walk, it->hazards, (size_t)it->n * sizeof *it->hazards);
+    it->strikes = cs_memo_list(walk, it->strikes, (size_t)it->n * sizeof *it->strikes);
+    it->repairs = cs_memo_list(walk, it->repairs, (size_t)it->n * sizeof *it->repairs);
+    it->all = cs_memo_list(walk, it->all, (size_t)it->count * sizeof *it->all);
+    it->with = cs_memo_list(walk, it->with,
+                            (size_t)it->n_open * (size_t)it->n_lasting * sizeof *it->with);
+    it->struck = walk_costs(walk, it, it->struck, it->n_open * it->n);
+    it->mended = walk_costs(walk, it, it->mended, it->count * CS_STATE_DEPTH);
+}
+
+/* NULL when nothing fails. */
+static const struct cs_states *states_of(struct cs_arena *arena, const struct cs_campaign *campaign,
+                                         struct cs_memo memo)
+{
+    struct cs_states *states = CS_NEW(arena, struct cs_states);
+    memo = cs_memo_for(memo, "states");
+    if (!cs_memo_recall(memo, arena, walk_states, states)) {
+        states = cs_states_ask(arena, campaign, CS_STATE_DEPTH, OPINION_DRAWS);
+        if (states != NULL) {
+            cs_memo_keep(memo, walk_states, states);
+        }
+    }
+    return states;
+}
+
+bool cs_years_judge(struct cs_arena *arena, const struct cs_campaign *campaign, struct cs_memo memo,
                     struct cs_sizing *sizing)
 {
     add_review(arena, campaign->scenario, sizing);
@@ -438,7 +482,8 @@ bool cs_years_judge(struct cs_arena *arena, const struct cs_campaign *campaign,
         cs_targets_judge(sizing);
         return true;
     }
-    const struct cs_opinion_options second = {.depth = CS_STATE_DEPTH, .draws = OPINION_DRAWS};
+    const struct cs_opinion_options second = {CS_STATE_DEPTH, OPINION_DRAWS,
+                                              states_of(arena, campaign, memo)};
     bool agree = cs_campaign_judge(arena, campaign, &second, sizing);
     cs_targets_judge(sizing);
     return agree;
@@ -476,7 +521,7 @@ struct cs_sizing *cs_years_result(const struct cs_years *years, bool *agree)
         add_review(years->arena, years->scenario, sizing);
         cs_targets_judge(sizing);
     } else {
-        *agree = cs_years_judge(years->arena, years->campaign, sizing);
+        *agree = cs_years_judge(years->arena, years->campaign, years->plan->workers.memo, sizing);
     }
     sizing->reason = cs_reason_of_method(years->arena, years->plan, years->campaign, years->tally,
                                          years->part.seen);

@@ -136,6 +136,6 @@ const char *cs_reason_of_method(struct cs_arena *arena, const struct cs_plan_of_
 /* Adds the design's errors, the verdicts on its targets and the analytic cross-check to a result.
  * False when the cross-check disagrees. */
 CS_MUST_USE bool cs_years_judge(struct cs_arena *arena, const struct cs_campaign *campaign,
-                                struct cs_sizing *sizing);
+                                struct cs_memo memo, struct cs_sizing *sizing);
 
 #endif

@@ -32,7 +32,8 @@ static double downtime(const struct cs_scenario *scenario, bool checked)
                                                 cs_test_run(arena, campaign, 0, 20), false);
     const struct cs_sizing_service *log_in = cs_test_service(sizing, "client/Log in");
     if (checked) {
-        cr_expect(cs_campaign_judge(arena, campaign, &(struct cs_opinion_options){1, 32}, sizing));
+        cr_expect(cs_campaign_judge(arena, campaign,
+                                    &(struct cs_opinion_options){.depth = 1, .draws = 32}, sizing));
         cr_expect(log_in->has_exact);
         cr_expect_float_eq(log_in->exact_downtime_us, log_in->downtime_us.value,
                            0.25 * log_in->downtime_us.value);

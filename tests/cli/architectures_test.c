@@ -15,7 +15,7 @@ Test(architectures, the_cheapest_way_that_meets_the_targets_is_chosen)
     expect(SERVER COMPARE "--target 'Log in=99.5%' " CHOICE, 0,
            "[\"single-server\",\"price\",null]");
     expect(COMPARE "--target 'Log in=99.975%' --price architecture:failover-pair=9000 --price "
-                   "architecture:cluster=8000 --price mirror=500 " CHOICE,
+                   "architecture:cluster=8000 --price mirror=500 --price monitoring=1 " CHOICE,
            0, "[\"cluster\",\"price\",\"MTBF of ");
 }
 
@@ -24,10 +24,11 @@ Test(architectures, a_small_lead_is_not_paid_for_and_the_choice_is_close)
     expect(SERVER "@ compare d.json --architectures " CHOICE, 0, "[\"failover-pair\",\"tie\",\"M");
 }
 
-Test(architectures, the_first_screen_has_the_design_as_it_is_and_the_changes_of_each_way)
+Test(architectures, the_first_screen_has_the_design_as_it_is_and_the_changes_of_the_choice)
 {
-    expect(SERVER COMPARE "--width 900 >s; grep -c -e '^Choose a' -e '^  As designed .* hardware "
-                          "failure' -e '^  Failover pair .*Express' -e 'Change .: Monitor' s",
+    expect(SERVER COMPARE
+           "--width 900 >s; grep -c -e '^Choose a' -e '^  As designed .* hardware "
+           "failure' -e '^  Failover pair .*Express' -e 'chosen design: .*Monitor' s",
            0, "4\n");
 }
 
@@ -288,7 +289,7 @@ Test(architectures, a_missing_price_does_not_favour_the_dearest_way)
                 "--price node=9000 --price sql-licence:Enterprise=30000 --price witness=500 "
                 "--price heartbeat-network=500 --width 900 >s; "
                 "grep -c -e '^Stay with a failover pair' -e 'Get these prices first: .*failover-"
-                "licence' -e 'Virtual server: the worst case' s",
+                "licence' -e 'Virtual server  *0 of 1' s",
            0, "3\n");
 }
 
@@ -355,11 +356,21 @@ Test(architectures, one_of_two_control_rooms_survives_the_loss_of_a_room)
 }
 
 #define LOSS     "--target 'Configuration=data loss 1h' "
-#define CHECKERS "--forbid architecture --width 900 | grep -c 'Change .*split-brain checker'"
+#define CHECKERS "--forbid architecture --width 900 | grep -c 'Changes .*split-brain checker'"
 
 Test(architectures, a_pair_gets_a_checker_only_if_it_then_misses_fewer_limits)
 {
     expect(PAIR "--racks 2 " LOSS ">o; " COMPARE CHECKERS, 0, "1\n");
     expect("rm d.json; " PAIR "--rooms 2 --target 'Log in=room 10m' " LOSS ">o; " COMPARE CHECKERS,
            1, "0\n");
+}
+
+/* Only the virtual server needs monitoring for this target. It must not win cases by that. */
+Test(architectures, equals_contend_with_the_same_free_settings)
+{
+    expect(SERVER COMPARE "--target 'Log in=99.968%' --price architecture:failover-pair=5000 "
+                          "--price architecture:virtual-server=6000 --price mirror=500 --price "
+                          "controller=500 --json | "
+                          "jq -c '.architectures | [.choice, .chance > 0.95]'",
+           0, "[\"failover-pair\",true]");
 }

@@ -61,7 +61,7 @@ Test(assess, a_limit_close_to_the_worst_outage_is_met_narrowly)
                            "none") "--target \"App=node ${s}s\" --json >b; "
                                    "jq '.summary | [.warnings[], .targets[0].after | "
                                    "select(test(\"et narrowly\"))] | length' a b",
-           0, "0\n2\n");
+           0, "0\n1\n");
 }
 
 Test(assess, a_limit_that_the_place_of_the_operators_defeats_says_so)

@@ -42,7 +42,7 @@ Test(brevity, a_setting_that_the_choice_does_without_is_named_with_its_saving)
 {
     expect("@ init design d.json --nodes SRV --target 'Log in=99.9%' >o; "
            "for without in witness monitoring; do @ compare d.json --architectures --years 100 "
-           "--forbid $without --width 900 | grep -c 'would save the choice .*: Monitor'; "
+           "--forbid $without --width 900 | grep -c 'Optional setting: Monitor.*Saving a year'; "
            "done; true",
            0, "1\n0\n");
 }

@@ -150,3 +150,34 @@ Test(misreading, failed_video_storage_is_no_stopped_service)
     expect(INIT "--recording-servers 2 >o; " STORAGE_FAILS WORDS, "redundant video\n");
     expect(STORAGE_FAILS "--set XProtect.ShutdownOnStorageFailure=true " WORDS, "Video from\n");
 }
+
+#define DARK "--rooms 2 --recording-servers 4 --target 'Live and playback=room 15m' "
+
+Test(misreading, a_limit_for_video_counts_the_servers_that_stay_dark)
+{
+    expect("for more in '' '--standby-pool 4'; do " INIT DARK "$more --force >o; "
+           "@ weak-points d.json --single-only --jobs 1 --json | "
+           "jq '[.. | .serversWithoutVideo? // empty] | max'; done",
+           "2\n0\n");
+    expect(INIT DARK
+           "--force >o; @ assess d.json --years 20 --forbid architecture --width 900 | "
+           "grep -c -e 'Met only for some cameras: up to 2' -e '^Some cameras stay without'",
+           "2\n");
+}
+
+Test(misreading, without_a_camera_network_no_network_failure_tests_recording)
+{
+    expect(INIT "--target 'Recording=network 5m' >o; "
+                "for set in OperatorReaction=5m XProtect.CameraNetwork=Public; do "
+                "for command in 'weak-points --single-only' 'campaign --years 100'; do "
+                "@ $command d.json --set $set --require-targets >o 2>&1; echo $?; done; done",
+           "4\n4\n1\n1\n");
+}
+
+Test(misreading, an_assessment_names_the_cameras_network_only_if_it_decides)
+{
+    expect(INIT "--recording-servers 2 --standby-pool 2 >o; for share in 99.997 99.9; do "
+                "@ assess d.json --years 500 --target Recording=$share% --report r.md " FIND
+                "'On network Public' | wc -l; done",
+           "1\n0\n");
+}

@@ -66,12 +66,12 @@ Test(recovery, compare_leads_with_the_target_that_only_one_design_meets)
     expect(TWO_ROOMS "@ assess d.json --years 100 --forbid architecture --save e.json >o; "
                      "@ compare d.json e.json --years 1000 --width 900 >o; head -2 o",
            0,
-           "is the only one that meets the target of log-in.\nB meets a target for log-in that A "
+           "meets the most targets.\nB meets a target for log-in that A "
            "misses: outages up to 10 min (room failure).");
     expect("cat o", 0, "Choose design B");
     expect("@ compare d.json e.json --years 1000 --width 900 --target 'Log in=99.999%' "
            "--target 'Log in=room 10m'",
-           0, "Choose by the targets that each design meets");
+           0, "Choose design B");
 }
 
 Test(recovery, a_site_needs_a_domain_controller_of_its_own)
@@ -162,4 +162,12 @@ Test(recovery, a_short_campaign_advises_on_each_missed_target)
            "--recording-servers 4 --target Recording=60s --target 'Log in=99.99%' >o; "
            "@ campaign d.json --years 500 --details --width 900",
            0, "Effect    Log in: ");
+}
+
+Test(recovery, no_design_is_chosen_if_each_misses_a_target_that_another_meets)
+{
+    expect("@ init design a.json --template xprotect --recording-servers 2 --standby-pool 2 >o; "
+           "@ init design b.json --template failover-pair --recording-servers 2 >o; "
+           "@ compare a.json b.json --years 300 --target 'Log in=99.96%' --target Recording=99.99%",
+           0, "Choose by the targets that each design meets");
 }

@@ -325,9 +325,8 @@ Test(remedies, a_new_datastore_has_one_controller)
 
 Test(remedies, a_change_says_if_it_adds_downtime_or_helps_only_some_servers)
 {
-    expect(
-        INIT "--rooms 2 --witness-in A --recording-servers 4 --standby-pool 2 >o; @ run d.json "
-             "--runs 3 --fault 'PowerLoss Room A' --target 'Recording=room 10m' --width 900 | "
-             "sed -n 's/about [23]. min/about N min/; s/^Recommendation.*then missed. //p'",
-        "One other server stays down. Over a year, it adds about N min of downtime for log-in.\n");
+    expect(INIT "--rooms 2 --witness-in A --recording-servers 4 --standby-pool 2 >o; @ run d.json "
+                "--runs 3 --fault 'PowerLoss Room A' --target 'Recording=room 10m' --width 900 | "
+                "sed -n 's/about [23]. min/about N min/; s/^Recommendation.*then missed. //p'",
+           "One other server stays down. It adds about N min of downtime a year for log-in.\n");
 }

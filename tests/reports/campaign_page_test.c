@@ -57,7 +57,7 @@ Test(campaign_page, the_most_important_missed_target_is_the_headline)
     set_target(sizing, 1, 17 * MINUTE, CS_TARGET_MISSED);
     set_target(sizing, 2, 500 * MINUTE, CS_TARGET_MET);
     EXPECT_PAGE(sizing, "**Log-in misses its target of 99.9804 % by 10 min of downtime per year.**",
-                " Also missed: Configuration.", "\n## 2 of 3 targets missed (",
+                "\n## 2 of 3 targets missed (",
                 "| **Missed by 10 min** | 10 min to 5 h |\n| **Configuration** | **99.9968 %** | "
                 "**57 min** | **Missed by 40 min** | 10 min to 5 h |\n| Live and playback | ",
                 "\n| Events and alarms | 99.9049 % | **38 min** | Met | 10 min to 5 h |\n",
@@ -72,19 +72,17 @@ Test(campaign_page, says_what_would_decide_about_a_target)
     set_target(sizing, 0, 113 * MINUTE, CS_TARGET_UNDECIDED);
     sizing->services[0].target.years = 1234;
     set_target(sizing, 1, 500 * MINUTE, CS_TARGET_MET);
-    EXPECT_PAGE(sizing,
-                "**Log-in is too close to its target of 99.9785 % to decide: 1 h 53 min of ",
-                "**\n\nAbout 1,300 more simulated years would decide. All other targets are met.",
-                "\n## 1 of 2 targets undecided (");
+    EXPECT_PAGE(
+        sizing, "**Log-in is too close to its target of 99.9785 % to decide: 1 h 53 min of ",
+        "**\n\nAbout 1,300 more simulated years would decide.", "\n## 1 of 2 targets undecided (");
     set_target(sizing, 0, 200 * MINUTE, CS_TARGET_UNCERTAIN);
     EXPECT_PAGE(sizing,
                 "**Log-in meets its target of 99.9619 % only if the failure rates are right.**\n\n",
                 " The target is met in 7 of 10 plausible cases.", "| Met, uncertain |");
     set_target(sizing, 0, 400 * MINUTE, CS_TARGET_MET);
-    EXPECT_PAGE(
-        sizing,
-        "**Log-in meets its target of 99.9239 %: 1 h 53 min of downtime per year.**\n\nAll other ",
-        "\n## Both targets met (");
+    EXPECT_PAGE(sizing,
+                "**Log-in meets its target of 99.9239 %: 1 h 53 min of downtime per year.**",
+                "\n## Both targets met (");
     cs_arena_free(arena);
 }
 

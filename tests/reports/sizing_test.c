@@ -179,8 +179,7 @@ Test(sizing, quiet_is_the_headline_alone)
 Test(sizing, tells_what_to_mend_and_what_to_measure)
 {
     struct cs_text text = printed(&made_usual, CS_DETAIL_FULL, 200);
-    expect_in(&text,
-              "Largest possible improvement: without Storage, 1 h 10 min less downtime per year.");
+    expect_in(&text, "  -1 h 10 min  ");
     expect_in(
         &text,
         "Find out first: the MTTR of Storage (assumed: typically 4 h, rarely over 12 h). It alone "
@@ -199,7 +198,7 @@ Test(sizing, no_outage_is_never_100_percent)
     struct cs_text text = printed(&made, CS_DETAIL_FULL, 100);
     expect_in(
         &text,
-        "Log-in had no outage in 100,000 simulated years: its availability is at least 99.99");
+        "Log-in had no outage in 100,000 simulated years.\n  The downtime is less than 108 ms");
     expect_in(&text, "> 99.99");
     expect_not_in(&text, "100 %");
     cs_text_free(&text);
@@ -215,7 +214,7 @@ Test(sizing, one_replication_knows_nothing_of_the_spread)
     struct made_sizing made = made_usual;
     made.replications = 1;
     struct cs_text text = printed(&made, CS_DETAIL_QUIET, 100);
-    expect_in(&text, "Availability of log-in: 99.978 %, 3.7 nines.\n");
+    expect_in(&text, "Availability: 99.978 %.");
     expect_in(&text, "One replication gives no confidence interval");
     expect_not_in(&text, "(");
     cs_text_free(&text);
@@ -345,14 +344,14 @@ Test(sizing, planned_work_stands_apart)
     struct cs_text text = {0};
     struct cs_paper paper = {.out = &text, .width = 1000, .colour = false};
     cs_print_sizing(&paper, sizing, CS_DETAIL_FULL);
-    expect_not_in(&text, "lanned");
+    expect_not_in(&text, "Planned maintenance causes");
     text.length = 0;
     sizing->services[0].planned_us = (int64_t)HOUR;
     sizing->services[0].planned_outages = 1;
     cs_print_sizing(&paper, sizing, CS_DETAIL_FULL);
     expect_in(&text, "Planned maintenance causes 1 h of it in 1.0 outages per year.");
     expect_in(&text, "Without it, the availability is 99.990 %: 53 min 20 s of downtime per year");
-    cr_expect_geq(count_in(text.bytes, "lanned"), 2, "a column, too: %s", text.bytes);
+    cr_expect_geq(count_in(text.bytes, "  Planned\n"), 1, "a column, too: %s", text.bytes);
     cs_text_free(&text);
     cs_arena_free(arena);
 }
@@ -372,7 +371,7 @@ Test(sizing, nothing_is_not_known_exactly)
     text.length = 0;
     sizing->n_processes = 0;
     cs_print_sizing(&paper, sizing, CS_DETAIL_FULL);
-    expect_in(&text, "Nothing can fail in this design, so the availability of log-in is unknown.");
+    expect_in(&text, "The availability of log-in is unknown.\n  Nothing can fail in this design.");
     expect_not_in(&text, "had no outage");
     expect_not_in(&text, "plain replication");
     struct cs_sizing_comparison *comparison = made_comparison(arena, &made, 2);
@@ -568,7 +567,7 @@ Test(sizing, a_budget_of_many_causes_adds_up_in_a_few_lines)
     struct made_sizing made = made_usual;
     made.causes = 300;
     struct cs_text text = printed(&made, CS_DETAIL_FULL, 100);
-    const char *at = strstr(text.bytes, "Downtime by cause");
+    const char *at = strstr(text.bytes, "Causes in detail");
     cr_assert(at != NULL);
     long percents = 0;
     int lines = 0;

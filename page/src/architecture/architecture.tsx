@@ -49,7 +49,7 @@ function Comparison(view: View) {
     const result = estimate.screen?.architectures;
     const isStale = estimate.shownYears === 0;
     const waiting = error === undefined ? 'Simulating each architecture …' : 'No result.';
-    const command = { args: [...args, '--years', String(YEARS)], files };
+    const command = { args, files };
     return (
         <div
             class={isStale ? 'assessment stale' : 'assessment'}

@@ -71,7 +71,9 @@ export function useEstimate<Screen>(
                 setProgress({ key, part });
             }
         };
-        const command = [...args, '--years', String(years), '--json'];
+        // Architectures get more years while a verdict is open, as the assessment does.
+        const length = args.includes('--architectures') ? [] : ['--years', String(years)];
+        const command = [...args, ...length, '--json'];
         program.run(command, files, { kind, onProgress }).then(
             (output) => {
                 known.set(key, read(output));

@@ -208,6 +208,7 @@ void cs_ways_json(struct cs_text *out, const struct cs_sizing_comparison *compar
     cs_json_text(out, "measure", measure);
     struct cs_document page = cs_draft(&words);
     cs_tell_way_summary(&page, comparison);
+    cs_tell_way_purchases(&page, all);
     cs_tell_way_failures(&page, all);
     cs_document_json(out, &page);
     put_texts(out, "notes", notes, CS_WAY_NOTES);

@@ -49,10 +49,9 @@ void cs_tell_way_summary(struct cs_document *document,
                          const struct cs_sizing_comparison *comparison)
 {
     static const enum cs_way_aspect outages[] = {CS_ASPECT_TARGETS, CS_ASPECT_DOWNTIME,
-                                                 CS_ASPECT_RANGE, CS_ASPECT_PATCHING,
-                                                 CS_ASPECT_CAUSE};
-    static const enum cs_way_aspect costs[] = {CS_ASPECT_PRICE, CS_ASPECT_EDITION,
-                                               CS_ASPECT_PURCHASES, CS_ASPECT_CHANGES};
+                                                 CS_ASPECT_RANGE, CS_ASPECT_PATCHING};
+    static const enum cs_way_aspect costs[] = {CS_ASPECT_PRICE, CS_ASPECT_COUNT, CS_ASPECT_EDITION,
+                                               CS_ASPECT_CHANGES, CS_ASPECT_CAUSE};
     const struct cs_architectures *all = comparison->architectures;
     const char *notes[CS_WAY_NOTES];
     cs_tell_optional(document, CS_INK_PLAIN, cs_say_way_certainty(document, all));
@@ -156,7 +155,8 @@ static const char *say_misses(const struct cs_document *words, const struct cs_w
 static void tell_way(struct cs_document *document, const struct cs_way *way, size_t n_goals)
 {
     enum { CAUSES = 3 };
-    const char *causes = NULL, *points = NULL, *purchases = NULL;
+    const char *causes = NULL, *points = NULL;
+    const char *purchases = cs_say_upgrades(document, way->purchases, way->n_purchases, ", ");
     for (size_t i = 0; i < way->causes.count && i < CAUSES; i++) {
         causes = cs_join(document, causes, "; ",
                          cs_say_with(document,
@@ -166,19 +166,14 @@ static void tell_way(struct cs_document *document, const struct cs_way *way, siz
     for (size_t i = 0; i < way->n_single_points; i++) {
         points = cs_join(document, points, "; ", way->single_points[i].title);
     }
-    for (size_t i = 0; i < way->n_purchases; i++) {
-        const char *title = cs_doc_sentence(document, way->purchases[i].title);
-        const char *price = way->purchases[i].price.text;
-        purchases = cs_join(document, purchases, "; ",
-                            price == NULL ? title : cs_say_with(document, title, price));
-    }
     cs_doc_heading(document, cs_doc_fixed(document, way->type->title));
     cs_doc_text(document, CS_INK_PLAIN, cs_say_way_description(document, way));
     cs_doc_facts(document);
     cs_doc_fact(document, CS_T_WAYS_CAUSES, causes);
     cs_doc_fact(document, CS_T_WAYS_ROW_POINTS, points);
     cs_doc_fact(document, CS_T_WAYS_MISSED_AFTER, say_misses(document, way, n_goals));
-    cs_doc_fact(document, CS_T_WAYS_ROW_BUY, purchases);
+    cs_doc_fact(document, CS_T_WAYS_ROW_BUY,
+                purchases == NULL ? NULL : cs_doc_sentence(document, purchases));
     cs_doc_fact(document, CS_T_WAYS_IMPROVEMENTS,
                 cs_say_upgrades(document, way->improvements, way->n_improvements, "; "));
     cs_doc_fact(document, CS_T_WAYS_VENDOR, cs_doc_fixed(document, way->type->source));
@@ -192,6 +187,18 @@ void cs_tell_way_failures(struct cs_document *document, const struct cs_architec
     tell_table(document, all, aspects, CS_LEN(aspects));
     if (all->n_goals > 0) {
         tell_targets(document, all);
+    }
+}
+
+void cs_tell_way_purchases(struct cs_document *document, const struct cs_architectures *all)
+{
+    cs_doc_section_named(document, "purchases", cs_doc_fixed(document, CS_T_WAYS_PARTS));
+    const struct cs_column columns[] = {
+        {"", CS_ALIGN_START, 1}, {cs_doc_fixed(document, CS_T_WAYS_ROW_BUY), CS_ALIGN_START, 3}};
+    cs_doc_table(document, NULL, columns, 2);
+    for (const struct cs_way *way = all->ways; way < all->ways + all->n_ways; way++) {
+        cs_doc_add(document, cs_doc_fixed(document, way->type->title), CS_INK_PLAIN, 0);
+        cs_doc_add(document, cs_say_way_parts(document, way), CS_INK_PLAIN, 0);
     }
 }
 

@@ -15,6 +15,9 @@ void cs_tell_ways_briefly(struct cs_document *document,
 /* What single failures do to each way, and how it stands with each target. */
 void cs_tell_way_failures(struct cs_document *document, const struct cs_architectures *all);
 
+/* What each way buys and changes, for the browser. */
+void cs_tell_way_purchases(struct cs_document *document, const struct cs_architectures *all);
+
 /* The first page, and a description of each way. Only a terminal gets the commands. */
 void cs_tell_ways(struct cs_document *document, const struct cs_sizing_comparison *comparison,
                   bool is_terminal);

@@ -14,9 +14,19 @@ const char *cs_say_upgrades(const struct cs_document *words, const struct cs_upg
 {
     const char *text = NULL;
     for (size_t i = 0; i < count; i++) {
-        text = cs_join(words, text, between, list[i].title);
+        const char *price = list[i].price.text;
+        text = cs_join(words, text, between,
+                       price == NULL ? list[i].title : cs_say_with(words, list[i].title, price));
     }
     return text;
+}
+
+const char *cs_say_way_parts(const struct cs_document *words, const struct cs_way *way)
+{
+    const char *text = cs_join(
+        words, cs_say_upgrades(words, way->purchases, way->n_purchases, ", "), ". ",
+        cs_say_upgrades(words, way->improvements, way->n_improvements, ". "));
+    return cs_doc_sentence(words, text != NULL ? text : cs_doc_fixed(words, CS_T_BUY_NOTHING));
 }
 
 static const char *say_time(const struct cs_document *words, double us)
@@ -44,31 +54,6 @@ const char *cs_say_way_standing(const struct cs_document *words, const struct cs
                                   standing->all.tasks);
     }
     return cs_say_with(words, value, cs_target_words[standing->result]);
-}
-
-static bool has_change(const struct cs_way *way, const struct cs_upgrade *change)
-{
-    bool has = false;
-    for (size_t i = 0; i < way->n_improvements; i++) {
-        has = has || strcmp(way->improvements[i].title, change->title) == 0;
-    }
-    return has;
-}
-
-const struct cs_upgrade *cs_ways_change(const struct cs_architectures *all, size_t index)
-{
-    for (const struct cs_way *way = all->ways; way < all->ways + all->n_ways; way++) {
-        for (size_t i = 0; i < way->n_improvements; i++) {
-            const struct cs_way *first = all->ways;
-            while (!has_change(first, &way->improvements[i])) {
-                first++;
-            }
-            if (first == way && index-- == 0) {
-                return &way->improvements[i];
-            }
-        }
-    }
-    return NULL;
 }
 
 /* ---- A cell of each row ---- */
@@ -164,14 +149,14 @@ static const char *price(struct cell it)
 
 static const char *changes(struct cell it)
 {
-    const char *text = NULL;
-    size_t count = 0;
-    for (const struct cs_upgrade *change; (change = cs_ways_change(it.all, count)) != NULL;) {
-        count++;
-        text = cs_join(it.words, text, ", ",
-                       has_change(it.way, change) ? cs_doc_number(it.words, count) : NULL);
-    }
-    return text != NULL || count == 0 ? text : cs_doc_fixed(it.words, CS_T_WAYS_NONE);
+    return cs_doc_number(it.words, it.way->n_improvements);
+}
+
+static const char *count_of_purchases(struct cell it)
+{
+    return price((struct cell){it.words, it.all, it.all->choice}) != NULL
+               ? NULL
+               : cs_doc_number(it.words, (size_t)it.way->price.purchases);
 }
 
 static const char *cause(struct cell it)
@@ -226,6 +211,7 @@ struct cs_way_cell cs_way_cell(const struct cs_document *words, const struct cs_
         [CS_ASPECT_POINTS] = {"singlePoints", CS_T_WAYS_ROW_POINTS, single_points},
         [CS_ASPECT_CAUSE] = {"largestCause", CS_T_WAYS_ROW_CAUSE, cause},
         [CS_ASPECT_PRICE] = {"price", CS_T_WAYS_ROW_PRICE, price},
+        [CS_ASPECT_COUNT] = {"purchaseCount", CS_T_WAYS_ROW_COUNT, count_of_purchases},
         [CS_ASPECT_EDITION] = {"edition", CS_T_WAYS_ROW_EDITION, edition},
         [CS_ASPECT_PURCHASES] = {"purchases", CS_T_WAYS_ROW_BUY, purchases},
         [CS_ASPECT_CHANGES] = {"changes", CS_T_WAYS_IMPROVEMENTS, changes},

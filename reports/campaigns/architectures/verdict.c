@@ -166,8 +166,12 @@ const char *cs_say_way_chances(const struct cs_document *words, const struct cs_
 const char *cs_say_way_certainty(const struct cs_document *words,
                                  const struct cs_architectures *all)
 {
+    size_t eligible = 0;
+    for (size_t i = 0; i < all->n_ways; i++) {
+        eligible += all->ways[i].budget == CS_BUDGET_KEPT;
+    }
     const char *text = cs_join(words, cs_say_way_chances(words, all->choice, all->n_goals), " ",
-                               all->n_ways == 1
+                               eligible <= 1
                                    ? NULL
                                    : CS_SAID(words, CS_T_WAYS_CHANCE,
                                              {"cases", cs_say_cases(words, all->choice->chance)}));
@@ -192,34 +196,6 @@ size_t cs_way_range_rows(const struct cs_document *words, const struct cs_archit
 }
 
 /* ---- Notes ---- */
-
-/* Limits that another way misses for a reason that the table doesn't show: by a rare run, or after
- * a failure that has no row. */
-static const char *say_hidden_misses(const struct cs_document *words,
-                                     const struct cs_architectures *all)
-{
-    const char *text = NULL;
-    for (const struct cs_way *way = all->ways; way < all->ways + all->n_ways; way++) {
-        for (size_t g = 0; g < all->n_goals; g++) {
-            const struct cs_goal *goal = &all->goals[g];
-            const struct cs_single_standing *it = &way->standings[g].all;
-            cs_time shown = goal->kind == CS_GOAL_OUTAGE ? way->server_failure.length
-                                                         : way->loss.most;
-            if (goal->kind != CS_GOAL_AVAILABILITY && it->result == CS_TARGET_MISSED &&
-                it->worst != NULL && shown <= goal->allowed &&
-                all->choice->standings[g].result != CS_TARGET_MISSED) {
-                text = cs_join(
-                    words, text, " ",
-                    CS_SAID(words, CS_T_WAYS_MISSES,
-                            {"name", cs_doc_fixed(words, way->type->title)},
-                            {"goal", cs_say_way_goal(words, all->subjects, goal)},
-                            {"value", cs_say_way_standing(words, goal, &way->standings[g])},
-                            {"failure", it->worst}));
-            }
-        }
-    }
-    return text;
-}
 
 /* The targets that the choice misses: those that changes may meet, then those that none can. */
 static const char *say_misses(const struct cs_document *words, const struct cs_architectures *all)
@@ -256,7 +232,10 @@ static const char *say_misses(const struct cs_document *words, const struct cs_a
 static const char *say_cautions(const struct cs_document *words, const struct cs_architectures *all)
 {
     const struct cs_way *choice = all->choice;
-    const char *text = say_misses(words, all);
+    const char *text = cs_join(words, say_misses(words, all), " ",
+                               cs_leaves_cameras_dark(choice->standings, all->n_goals)
+                                   ? cs_doc_fixed(words, CS_T_WEAK_SOME_DARK)
+                                   : NULL);
     for (const struct cs_way *it = all->ways; it < all->ways + all->n_ways; it++) {
         if (it->n_errors > 0 && (it == choice || it->is_present)) {
             const char *errors = CS_SAID(words, CS_T_WAYS_ERRORS, {"text", it->error},
@@ -318,11 +297,34 @@ static const char *say_conversions(const struct cs_document *words,
     return text;
 }
 
-static const char *say_reserve(const struct cs_document *words, const struct cs_way *way)
+const char *cs_say_way_needs(const struct cs_document *words, const struct cs_way *way)
 {
-    return way->reserve == NULL ? NULL
-                                : CS_SAID(words, CS_T_WAYS_RESERVE, {"text", way->reserve->title},
-                                          {"span", cs_say_roughly(words->arena, way->reserve_us)});
+    const char *name = cs_doc_fixed(words, way->type->name);
+    const char *purchases = cs_say_upgrades(words, way->purchases, way->n_purchases, ", ");
+    const char *changes = cs_say_upgrades(words, way->improvements, way->n_improvements, "; ");
+    return cs_join(
+        words,
+        purchases == NULL ? NULL
+                          : CS_SAID(words, CS_T_WAYS_NEEDS, {"name", name}, {"list", purchases}),
+        " ", changes == NULL ? NULL : CS_SAID(words, CS_T_WAYS_CHANGES, {"list", changes}));
+}
+
+/* The reserve of the choice, else of the first way that has one, with all ways that have it. */
+static const char *say_reserve(const struct cs_document *words, const struct cs_architectures *all)
+{
+    const struct cs_upgrade *setting = all->choice->reserve;
+    const char *list = NULL;
+    for (const struct cs_way *way = all->ways; way < all->ways + all->n_ways; way++) {
+        setting = setting != NULL ? setting : way->reserve;
+        if (way->reserve != NULL && strcmp(way->reserve->id, setting->id) == 0) {
+            list = cs_join(words, list, ", ",
+                           cs_say_with(words, cs_say_roughly(words->arena, way->reserve_us),
+                                       cs_doc_fixed(words, way->type->title)));
+        }
+    }
+    return list == NULL
+               ? NULL
+               : CS_SAID(words, CS_T_WAYS_RESERVE, {"text", setting->title}, {"list", list});
 }
 
 void cs_say_way_notes(const struct cs_document *words,
@@ -330,21 +332,16 @@ void cs_say_way_notes(const struct cs_document *words,
                       const char *notes[CS_WAY_NOTES])
 {
     const struct cs_architectures *all = comparison->architectures;
-    const char *list = NULL;
-    const struct cs_upgrade *it = NULL;
-    for (size_t i = 0; (it = cs_ways_change(all, i)) != NULL; i++) {
-        list = cs_join(words, list, " ",
-                       CS_SAID(words, CS_T_WAYS_CHANGE, {"number", cs_doc_number(words, i + 1)},
-                               {"text", it->price.text == NULL
-                                            ? it->title
-                                            : cs_say_with(words, it->title, it->price.text)}));
-    }
-    notes[0] = cs_join(words, list, " ", say_reserve(words, all->choice));
-    notes[1] = cs_join(words, say_cautions(words, all), " ", say_hidden_misses(words, all));
+    notes[0] = cs_join(words, cs_say_way_needs(words, all->choice), " ", say_reserve(words, all));
+    notes[1] = say_cautions(words, all);
     notes[2] = say_conversions(words, all);
     notes[3] = comparison->designs[all->choice->index]->operators;
     notes[4] = cs_arena_printf(
-        words->arena, "%s %s %s", CS_SAID(words, CS_T_WAYS_LEGEND, {"name", all->service_name}),
+        words->arena, "%s %s %s",
+        CS_SAID(words,
+                all->choice->service->planned_outages > 0 ? CS_T_WAYS_LEGEND_PLANNED
+                                                          : CS_T_WAYS_LEGEND,
+                {"name", all->service_name}),
         cs_doc_fixed(words, all->is_installed ? CS_T_WAYS_BEYOND_PRESENT : CS_T_WAYS_BEYOND_SERVER),
         cs_doc_fixed(words, CS_T_WAYS_BASIS));
 }

@@ -20,6 +20,7 @@ enum cs_way_aspect {
     CS_ASPECT_POINTS,
     CS_ASPECT_CAUSE,
     CS_ASPECT_PRICE,
+    CS_ASPECT_COUNT, /* of purchases, where nothing has a price */
     CS_ASPECT_EDITION,
     CS_ASPECT_PURCHASES,
     CS_ASPECT_CHANGES,
@@ -35,9 +36,6 @@ struct cs_way_cell {
 struct cs_way_cell cs_way_cell(const struct cs_document *words, const struct cs_architectures *all,
                                const struct cs_way *way, enum cs_way_aspect aspect);
 
-/* The changes of all ways, each once, in the order of their numbers; NULL after the last. */
-const struct cs_upgrade *cs_ways_change(const struct cs_architectures *all, size_t index);
-
 /* "Cluster (present)", "As designed" */
 const char *cs_say_way_title(const struct cs_document *words, const struct cs_architectures *all,
                              const struct cs_way *way);
@@ -48,9 +46,12 @@ const struct cs_way *cs_way_shown(const struct cs_architectures *all, size_t ind
 /* "text (detail)" */
 const char *cs_say_with(const struct cs_document *words, const char *text, const char *detail);
 
-/* The titles, separated by `between`; NULL if there are none. */
+/* The titles and prices, separated by `between`; NULL if there are none. */
 const char *cs_say_upgrades(const struct cs_document *words, const struct cs_upgrade *list,
                             size_t count, const char *between);
+
+/* Its purchases and changes, for one cell. */
+const char *cs_say_way_parts(const struct cs_document *words, const struct cs_way *way);
 
 /* "2 h 5 min (missed)" */
 const char *cs_say_way_standing(const struct cs_document *words, const struct cs_goal *goal,
@@ -63,6 +64,9 @@ const char *cs_say_way(const struct cs_document *words, const struct cs_way *way
 
 /* What it is, and its servers. */
 const char *cs_say_way_description(const struct cs_document *words, const struct cs_way *way);
+
+/* Its purchases and changes, in sentences; NULL: it has none. */
+const char *cs_say_way_needs(const struct cs_document *words, const struct cs_way *way);
 
 /* "Log in (99.99 %)" */
 const char *cs_say_way_goal(const struct cs_document *words, const struct cs_subject *subjects,

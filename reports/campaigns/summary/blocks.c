@@ -23,12 +23,6 @@ void cs_tell_paragraphs(struct cs_document *document, const struct cs_paragraphs
     }
 }
 
-void cs_tell_sizing_verdict(struct cs_document *document, const struct cs_sizing_verdict *verdict)
-{
-    cs_doc_answer(document, verdict->ink, verdict->headline);
-    cs_tell_optional(document, CS_INK_PLAIN, verdict->sentence);
-}
-
 void cs_tell_target_rows(struct cs_document *document, const struct cs_target_rows *rows,
                          const char *const *letters)
 {
@@ -107,14 +101,13 @@ void cs_tell_sweep_verdict(struct cs_document *document, const struct cs_sweep_s
     const struct cs_paragraphs *verdict = &summary->verdict;
     cs_doc_answer(document, verdict->list[0].ink, verdict->list[0].text);
     cs_tell_paragraphs(document, &(struct cs_paragraphs){verdict->list + 1, verdict->count - 1});
-}
-
-void cs_sweep_on_terminal(struct cs_document *document, const struct cs_sweep_summary *summary)
-{
-    cs_tell_sweep_verdict(document, summary);
     cs_tell_paragraphs(document, &summary->gaps);
     cs_tell_paragraphs(document, &summary->warnings);
-    if (summary->n_steps > 0) {
+}
+
+void cs_tell_sweep_summary(struct cs_document *document, const struct cs_sweep_summary *summary)
+{
+    if (document->is_screen && summary->n_steps > 0) { /* else a table of all values follows */
         cs_doc_gap(document);
         tell_steps(document, summary);
         cs_doc_gap(document);

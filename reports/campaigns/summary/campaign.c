@@ -72,48 +72,6 @@ static const char *say_statistics(const struct cs_document *words,
                    sizing->n_unrated > 0 ? cs_doc_fixed(words, CS_T_SIZE_FIRST_UNRATED) : NULL);
 }
 
-/* Recording matters most, whatever the verdict is about; so does a missed availability. */
-static bool needs_sentence(const struct cs_campaign_summary *summary,
-                           const struct cs_sizing_service *service)
-{
-    const struct cs_sizing *sizing = summary->sizing;
-    bool is_worst = service != summary->service;
-    for (size_t i = 0; is_worst && i < sizing->n_services; i++) {
-        const struct cs_sizing_service *other = &sizing->services[i];
-        double more = other->downtime_us.value - service->downtime_us.value;
-        is_worst = !cs_is_of_kind(service, other) || more < 0 || (more == 0 && other >= service);
-    }
-    return is_worst && (cs_sizing_importance_of(service) == CS_SERVICE_RECORDING ||
-                        cs_target_standing(service, CS_SIZING_AVAILABILITY) == CS_STANDING_MISSED);
-}
-
-/* The downtime and main cause of other services than that of the verdict, recording first. */
-static const char *say_others(const struct cs_document *words,
-                              const struct cs_campaign_summary *summary)
-{
-    enum { MOST = 2 };
-    const struct cs_sizing *sizing = summary->sizing;
-    const char *text = NULL;
-    size_t count = 0;
-    for (size_t i = 0; i < sizing->n_services * (CS_SERVICE_OTHER + 1) && count < MOST; i++) {
-        const struct cs_sizing_service *service = &sizing->services[i % sizing->n_services];
-        if (cs_sizing_importance_of(service) != i / sizing->n_services ||
-            !needs_sentence(summary, service)) {
-            continue;
-        }
-        const struct cs_main_cause cause = cs_main_cause_of(words, sizing, service);
-        if (cause.title != NULL) {
-            count++;
-            text = cs_join(words, text, " ",
-                           CS_SAID(words, CS_T_FRONT_RECORDING,
-                                   {"name", cs_service_label(words, service->subject)},
-                                   {"span", cs_service_downtime(words, service)},
-                                   {"cause", cause.title}));
-        }
-    }
-    return text;
-}
-
 /* The downtime of the server's class, which is more exact than its own. */
 static double downtime_of(const struct cs_sizing_service *server)
 {
@@ -181,8 +139,7 @@ const struct cs_campaign_summary *cs_summarize_campaign(const struct cs_document
     const struct cs_sizing *const designs[2] = {sizing, sizing};
     const struct cs_sizing_service *const services[2] = {summary->service, summary->service};
     struct cs_document draft = cs_draft(words);
-    summary->recording = cs_join(words, say_others(words, summary), " ",
-                                 say_cameras(words, sizing));
+    summary->cameras = say_cameras(words, sizing);
     summary->statistics = say_statistics(words, summary);
     summary->unit = cs_say_unit(words, &sizing, 1);
     summary->services = cs_campaign_services(words, sizing, summary->service);

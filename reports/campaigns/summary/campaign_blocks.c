@@ -85,6 +85,7 @@ static void tell_services(struct cs_document *document, const struct cs_campaign
     } else {
         tell_downtimes(document, &summary->services);
     }
+    cs_tell_optional(document, CS_INK_PLAIN, summary->cameras);
     cs_tell_optional(document, CS_INK_FAINT, summary->planned);
     if (summary->limits.count > 0) {
         cs_doc_gap(document);
@@ -137,12 +138,6 @@ void cs_tell_campaign_summary(struct cs_document *document,
                               const struct cs_campaign_summary *summary,
                               const struct cs_advice_list *advice)
 {
-    cs_doc_headline(document, CS_INK_BOLD, summary->verdict.headline,
-                    cs_join(document, summary->verdict.sentence, " ", summary->recording));
-    if (summary->service == NULL) {
-        return;
-    }
-    cs_tell_paragraphs(document, &summary->warnings);
     tell_services(document, summary);
     if (summary->causes.count > 0) {
         tell_causes(document, summary);

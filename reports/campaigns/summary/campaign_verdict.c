@@ -172,15 +172,6 @@ static const char *say_few(const struct cs_document *words, const struct cs_sizi
                    {"years", cs_say_simulated_years(words->arena, sizing->years)});
 }
 
-/* Why other commands have another verdict. */
-static const char *say_met_alone(const struct cs_document *words, const struct target *first)
-{
-    return cs_times_exceeded(first->service, first->kind) > 0 &&
-                   (first->service->target.met_alone >> cs_type_of_kind(first->kind) & 1) != 0
-               ? cs_doc_fixed(words, CS_T_SIZE_MET_ALONE)
-               : NULL;
-}
-
 /* The downtime, where the headline doesn't have it. */
 static const char *say_downtime(const struct cs_document *words, const struct target *first)
 {
@@ -209,38 +200,6 @@ static const char *say_more_years(const struct cs_document *words, const struct 
     double scale = pow(10, fmax(floor(log10(years)) - 1, 0));
     return CS_SAID(words, CS_T_FRONT_YEARS,
                    {"years", cs_say_whole(words->arena, (uint64_t)(ceil(years / scale) * scale))});
-}
-
-static const char *say_others(const struct cs_document *words, const struct cs_sizing *sizing,
-                              const struct score *score)
-{
-    static const enum cs_fixed_text kinds[] = {
-        [CS_SIZING_AVAILABILITY] = CS_T_FRONT_OF_AVAILABILITY,
-        [CS_SIZING_OUTAGES] = CS_T_FRONT_OF_OUTAGES,
-        [CS_SIZING_DATA_LOSS] = CS_T_FRONT_OF_DATA_LOSS};
-    struct cs_short_list missed = {0};
-    size_t met = 0;
-    for (size_t i = 0; i < sizing->n_services * CS_SIZING_TARGET_KINDS; i++) {
-        const struct target target = target_at(sizing, i);
-        if (target.service == score->first.service && target.kind == score->first.kind) {
-            continue;
-        }
-        met += cs_is_met(target.standing);
-        if (target.standing == CS_STANDING_MISSED) {
-            const char *name = cs_service_label(words, target.service->subject);
-            bool is_typed = cs_type_of_kind(target.kind) != CS_AFTER_OTHER;
-            cs_short_list_add(words, &missed,
-                              CS_SAID(words,
-                                      is_typed ? CS_T_SIZE_OF_OUTAGES_AFTER : kinds[target.kind],
-                                      {"name", name}, {"failure", say_type(target.kind)}));
-        }
-    }
-    if (missed.count > 0) {
-        return CS_SAID(words, CS_T_FRONT_ALSO_MISSED,
-                       {"names", cs_short_list_text(words, &missed)});
-    }
-    return met > 0 && met + 1 == score->total ? cs_doc_fixed(words, CS_T_FRONT_ALL_OTHERS_MET)
-                                              : NULL;
 }
 
 /* That other failure rates would give other verdicts. */
@@ -280,12 +239,17 @@ static const char *say_sentences(const struct cs_document *words, const struct c
     const struct cs_sizing_service *service = score->first.service;
     const char *sentences[] = {
         say_few(words, sizing, &score->first),
-        say_met_alone(words, &score->first),
+
         say_downtime(words, &score->first),
         score->total == 0 && service->seen > 0 ? say_range(words, sizing, service) : NULL,
         say_more_years(words, &score->first),
-        say_others(words, sizing, score),
         say_condition(words, score),
+        score->total > 1 && words->is_screen /* else it is a heading */ ? CS_SAID(
+                                                                              words, CS_T_SENTENCE,
+                                                                              {"text",
+                                                                               say_score(words,
+                                                                                         score)})
+                                                                        : NULL,
         service->seen > 0 && !service->downtime_us.known ? cs_doc_fixed(words, CS_T_SIZE_ONE)
                                                          : NULL};
     const char *text = NULL;

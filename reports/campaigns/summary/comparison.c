@@ -155,7 +155,6 @@ static struct cs_design_row describe(const struct cs_document *words, const stru
     const struct cs_sizing *sizing = pair->comparison->designs[design];
     const struct cs_sizing_service *const services[2] = {
         pair->services[0], cs_sizing_find(sizing, pair->difference->subject)};
-    const struct cs_main_cause cause = cs_main_cause_of(words, sizing, services[1]);
     enum cs_sizing_means means = design == 0 ? CS_MEANS_UNKNOWN
                                              : cs_sizing_means_of(pair->comparison,
                                                                   pair->difference, design);
@@ -166,7 +165,6 @@ static struct cs_design_row describe(const struct cs_document *words, const stru
         .label = cs_design_label(words, pair->comparison, design),
         .downtime = cs_service_downtime(words, services[1]),
         .difference = design == 0 ? "" : cs_service_difference(words, services, means),
-        .main_cause = cause.title == NULL ? "" : cs_join(words, cause.share, " ", cause.title),
         .result = cs_say_standing(words, services[1], CS_SIZING_AVAILABILITY),
         .standing = cs_target_standing(services[1], CS_SIZING_AVAILABILITY)};
 }

@@ -165,7 +165,7 @@ static void tell_reasons(struct cs_document *document, const struct cs_compariso
     cs_doc_columns_end(document);
 }
 
-void cs_tell_comparison_summary(struct cs_document *document,
+void cs_tell_comparison_verdict(struct cs_document *document,
                                 const struct cs_comparison_summary *summary)
 {
     cs_doc_headline(document, CS_INK_BOLD, summary->verdict.headline, summary->verdict.sentence);
@@ -173,9 +173,11 @@ void cs_tell_comparison_summary(struct cs_document *document,
         cs_doc_text(document, CS_INK_PLAIN, summary->conclusion); /* else the verdict has it */
     }
     cs_tell_paragraphs(document, &summary->warnings);
-    if (!summary->is_compared) {
-        return;
-    }
+}
+
+void cs_tell_comparison_summary(struct cs_document *document,
+                                const struct cs_comparison_summary *summary)
+{
     if (summary->n_designs > 2) {
         tell_designs(document, summary);
     } else { /* the table of services has their figures */

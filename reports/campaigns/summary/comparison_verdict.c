@@ -17,22 +17,43 @@ static const char *name_of(const struct cs_document *words,
                    {"letter", cs_design_letter(words->arena, design)}, {"name", title});
 }
 
-/* The only design that meets the target of the service, which all others miss; SIZE_MAX: none. */
-static size_t only_one_meets(const struct cs_sizing_comparison *comparison, const char *subject)
+/* Whether the first design meets a target that the other misses. */
+static bool wins_target(const struct cs_sizing_comparison *comparison, size_t one, size_t other)
 {
-    size_t only = SIZE_MAX;
-    for (size_t i = 0; i < comparison->n_designs; i++) {
-        enum cs_sizing_standing standing = cs_worst_standing(
-            cs_sizing_find(comparison->designs[i], subject));
-        if (standing == CS_STANDING_MISSED) {
-            continue;
+    bool wins = false;
+    for (size_t i = 0; !wins && i < comparison->n_differences; i++) {
+        const char *subject = comparison->differences[i].subject;
+        const struct cs_sizing_service *own = cs_sizing_find(comparison->designs[one], subject);
+        const struct cs_sizing_service *rival = cs_sizing_find(comparison->designs[other], subject);
+        for (enum cs_sizing_target_kind kind = 0; kind < CS_SIZING_TARGET_KINDS; kind++) {
+            wins |= cs_is_met(cs_target_standing(own, kind)) &&
+                    cs_target_standing(rival, kind) == CS_STANDING_MISSED;
         }
-        if (standing == CS_STANDING_NONE || standing == CS_STANDING_UNDECIDED || only != SIZE_MAX) {
-            return SIZE_MAX;
-        }
-        only = i;
     }
-    return only;
+    return wins;
+}
+
+/* The designs that miss no target which another one meets. */
+struct leaders {
+    size_t count;
+    size_t only;   /* SIZE_MAX: there are several, or none */
+    bool has_best; /* the design with the least downtime is one */
+};
+
+static struct leaders rank_by_targets(const struct cs_sizing_comparison *comparison, size_t best)
+{
+    struct leaders it = {0, SIZE_MAX, false};
+    for (size_t i = 0; i < comparison->n_designs; i++) {
+        bool leads = true;
+        for (size_t other = 0; leads && other < comparison->n_designs; other++) {
+            leads = !wins_target(comparison, other, i);
+        }
+        if (leads) {
+            it.only = it.count++ == 0 ? i : SIZE_MAX;
+            it.has_best |= i == best;
+        }
+    }
+    return it;
 }
 
 /* The first target that the design `side` of the pair (0: A) meets and the other misses; NULL. */
@@ -110,12 +131,13 @@ static bool is_uncertain(const struct cs_sizing *design, const char *subject)
 }
 
 static struct cs_sizing_verdict find_verdict(const struct cs_document *words,
-                                             const struct cs_comparison_summary *summary)
+                                             const struct cs_comparison_summary *summary,
+                                             size_t only)
 {
     const struct cs_pair *pair = &summary->pair;
     const struct cs_sizing_comparison *comparison = pair->comparison;
     const struct cs_sizing_difference *asked = cs_verdicts_difference(comparison);
-    size_t only = only_one_meets(comparison, pair->difference->subject);
+
     bool two = comparison->n_designs == 2;
     bool is_tie = pair->means == CS_MEANS_UNCLEAR || pair->means == CS_MEANS_HARDLY;
     const char *difference = say_difference(words, pair);
@@ -123,10 +145,10 @@ static struct cs_sizing_verdict find_verdict(const struct cs_document *words,
     const char *dependencies = say_dependencies(words, summary);
     const bool explains_tie = is_tie && only == SIZE_MAX;
     const char *sentences[] = {
-        only == 0 && !is_tie ? NULL : say_target_won(words, summary, 0),
-        only == pair->rival && !is_tie ? NULL : say_target_won(words, summary, 1),
+        say_target_won(words, summary, 0),
+        say_target_won(words, summary, 1),
         close->has_third ? dependencies : NULL,
-        (only != SIZE_MAX && !is_tie) || close->has_third ? difference : NULL,
+        close->has_third ? difference : NULL,
         pair->means == CS_MEANS_UNKNOWN ? summary->conclusion : NULL,
         !two && pair->means == CS_MEANS_LESS
             ? CS_SAID(words, CS_T_FRONT_BEST_OF,
@@ -153,8 +175,7 @@ static struct cs_sizing_verdict find_verdict(const struct cs_document *words,
             is_uncertain(comparison->designs[only], pair->difference->subject)
                 ? CS_T_FRONT_ONLY_MEETS_IF
                 : CS_T_FRONT_ONLY_MEETS,
-            {"design", name_of(words, comparison, only)},
-            {"name", cs_service_label(words, pair->difference->subject)});
+            {"design", name_of(words, comparison, only)});
     }
     for (size_t i = 0; i < CS_LEN(sentences); i++) {
         verdict.sentence = cs_join(words, verdict.sentence, " ", sentences[i]);
@@ -200,7 +221,8 @@ static const char *say_effect(const struct cs_document *words, const struct cs_p
 }
 
 static struct cs_sizing_recommendation choose(const struct cs_document *words,
-                                              const struct cs_comparison_summary *summary)
+                                              const struct cs_comparison_summary *summary,
+                                              bool by_targets)
 {
     const struct cs_pair *pair = &summary->pair;
     const char *name = cs_service_label(words, pair->difference->subject);
@@ -217,15 +239,10 @@ static struct cs_sizing_recommendation choose(const struct cs_document *words,
     }
     if (summary->choice == SIZE_MAX) {
         const char *note = cs_join(words, advantages[0], " ", advantages[1]);
-        const char *won = cs_join(words, say_target_won(words, summary, 0), " ",
-                                  say_target_won(words, summary, 1));
-        if (won != NULL) {
-            return (struct cs_sizing_recommendation){
-                cs_doc_fixed(words, CS_T_FRONT_CHOOSE_BY_TARGETS), won, note == NULL ? "" : note};
-        }
         return (struct cs_sizing_recommendation){
-            CS_SAID(words, CS_T_FRONT_CHOOSE_BY_COST, {"name", name}), say_effect(words, pair),
-            note == NULL ? "" : note};
+            CS_SAID(words, by_targets ? CS_T_FRONT_CHOOSE_BY_TARGETS : CS_T_FRONT_CHOOSE_BY_COST,
+                    {"name", name}),
+            say_effect(words, pair), note == NULL ? "" : note};
     }
     const char *costs = cs_doc_fixed(
         words, pair->comparison->prices == NULL ? CS_T_FRONT_NO_COSTS : CS_T_SIZE_NOT_BY_PRICE);
@@ -288,7 +305,8 @@ static const struct cs_sizing_service *find_to_improve(const struct cs_sizing *s
     return found;
 }
 
-static void recommend(const struct cs_document *words, struct cs_comparison_summary *summary)
+static void recommend(const struct cs_document *words, struct cs_comparison_summary *summary,
+                      bool by_targets)
 {
     const struct cs_pair *pair = &summary->pair;
     bool is_reversed = summary->close.dependency.guess != NULL;
@@ -296,7 +314,7 @@ static void recommend(const struct cs_document *words, struct cs_comparison_summ
                                                          : &summary->dependencies[0];
     const char *const *letters = is_reversed ? summary->close.letters : pair->letters;
     struct cs_sizing_recommendation *list = summary->recommendations;
-    list[summary->n_recommendations++] = choose(words, summary);
+    list[summary->n_recommendations++] = choose(words, summary, by_targets);
     list[0].note = add_prices(words, summary, list[0].note);
     bool is_about_pair = !summary->close.is_close &&
                          (summary->choice == SIZE_MAX ||
@@ -329,8 +347,10 @@ static void recommend(const struct cs_document *words, struct cs_comparison_summ
 void cs_judge_comparison(const struct cs_document *words, struct cs_comparison_summary *summary)
 {
     const struct cs_pair *pair = &summary->pair;
-    size_t only = only_one_meets(pair->comparison, pair->difference->subject);
+
     size_t best = pair->means == CS_MEANS_LESS ? pair->rival : 0;
+    const struct leaders leaders = rank_by_targets(pair->comparison, best);
+    const size_t only = leaders.only;
     /* A limit for outages is met or missed whatever the failure rates are. */
     bool by_downtime = only == SIZE_MAX ||
                        (only == best &&
@@ -338,10 +358,10 @@ void cs_judge_comparison(const struct cs_document *words, struct cs_comparison_s
                             CS_STANDING_MET_UNCERTAIN);
     cs_find_chances(words, summary, best, by_downtime && cs_is_significant(pair->means));
     if (!summary->close.is_close && pair->means != CS_MEANS_UNKNOWN) {
-        summary->choice = only == SIZE_MAX && cs_is_significant(pair->means) ? best : only;
+        summary->choice = leaders.has_best && cs_is_significant(pair->means) ? best : only;
     }
-    summary->verdict = find_verdict(words, summary);
+    summary->verdict = find_verdict(words, summary, only);
     if (summary->pair.means != CS_MEANS_UNKNOWN) {
-        recommend(words, summary);
+        recommend(words, summary, leaders.count < pair->comparison->n_designs);
     }
 }

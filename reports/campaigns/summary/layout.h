@@ -13,10 +13,11 @@ void cs_tell_campaign_summary(struct cs_document *document,
                               const struct cs_advice_list *advice);
 void cs_tell_comparison_summary(struct cs_document *document,
                                 const struct cs_comparison_summary *summary);
-void cs_sweep_on_terminal(struct cs_document *document, const struct cs_sweep_summary *summary);
+void cs_tell_sweep_summary(struct cs_document *document, const struct cs_sweep_summary *summary);
 
-/* Parts of that, with which longer outputs begin. */
-void cs_tell_sizing_verdict(struct cs_document *document, const struct cs_sizing_verdict *verdict);
+/* What precedes those: the answer with its warnings. */
+void cs_tell_comparison_verdict(struct cs_document *document,
+                                const struct cs_comparison_summary *summary);
 void cs_tell_paragraphs(struct cs_document *document, const struct cs_paragraphs *paragraphs);
 void cs_tell_sweep_verdict(struct cs_document *document, const struct cs_sweep_summary *summary);
 void cs_tell_recommendations(struct cs_document *document,

@@ -90,7 +90,7 @@ struct cs_campaign_summary {
     struct cs_sizing_verdict verdict;
     /* What the verdict is about. NULL: nothing is known, and there is only the verdict. */
     const struct cs_sizing_service *service;
-    const char *recording;  /* sentences on recording and on another missed target; NULL */
+    const char *cameras;    /* the downtime of the average camera; NULL */
     const char *statistics; /* confidence interval, lengths of outages, planned maintenance */
     size_t n_targets;
     bool has_availability_target;
@@ -126,8 +126,7 @@ struct cs_design_row {
     const struct cs_sizing_service *service;
     enum cs_sizing_means means;
     const char *label, *downtime, *difference;
-    const char *main_cause; /* "43 % storage failure"; "" */
-    const char *result;     /* of the target for the availability; "" */
+    const char *result; /* of the target for the availability; "" */
     enum cs_sizing_standing standing;
 };
 

@@ -130,7 +130,12 @@ static void tell_extremes(struct cs_document *document, const struct cs_sizing_s
     const struct cs_sizing_step *least = &sweep->steps[sweep->best], *most = &sweep->steps[worst];
     const struct cs_sizing_service *at_least = cs_sizing_find(least->sizing, subject);
     if (least == most) { /* none stands out */
-        cs_tell_availability(document, least->sizing, at_least);
+        cs_doc_answer(
+            document, CS_INK_BOLD,
+            CS_SAID(document, at_least->seen > 0 ? CS_T_FRONT_DOWN : CS_T_FRONT_NEVER,
+                    {"years", cs_say_simulated_years(document->arena, least->sizing->years)},
+                    {"name", cs_service_label(document, subject)},
+                    {"span", cs_service_downtime(document, at_least)}));
         if (sweep->n_steps > 1 && are_known(sweep)) {
             cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_SIZE_SAME));
         }

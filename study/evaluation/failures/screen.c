@@ -6,7 +6,8 @@
 
 enum {
     REPLICATIONS = 100, /* those of the full table */
-    FEW_RUNS = 4
+    FEW_RUNS = 4,
+    RESTLESS = 20000 /* events of one run; assumed: a failover has a few hundred */
 };
 
 /* One failure in one placement. Arrays are by asked service. */
@@ -197,10 +198,12 @@ struct cs_weak_search *cs_table_screen(struct cs_arena *arena, const struct cs_s
         row.n_asked += table->services[s].subject->is_asked;
     }
     row.until = end_of_runs(&row);
-    for (size_t i = 0; i < table->count; i++) {
+    for (size_t i = 0; table != NULL && i < table->count; i++) {
         if (table->failures[i].stands_for > 0) {
             fill(row, arena, &table->singles[i], wanted, &table->failures[i]);
         }
+        const uint64_t events = cs_simulator_world(row.simulator)->kernel.state->events;
+        table = wanted.may_give_up && events >= RESTLESS ? NULL : table;
     }
     cs_simulator_free(row.simulator);
     return table;

@@ -8,10 +8,11 @@
 struct cs_screening {
     bool has_downtime; /* `downtime_per_year` of the failures that have a rate */
     unsigned types;    /* 1 << t for each type of failure whose outages are compared with limits */
+    bool may_give_up;  /* at a failure after which the design never comes to rest */
 };
 
 /* Its rows have only the services that are asked about, and only the figures that are wanted. It is
- * the arena's, and is made on the caller's thread. */
+ * the arena's, and is made on the caller's thread. NULL: it gave up. */
 struct cs_weak_search *cs_table_screen(struct cs_arena *arena, const struct cs_scenario *scenario,
                                        struct cs_screening wanted);
 

@@ -205,8 +205,9 @@ Test(compare, what_has_nothing_in_common_is_not_compared)
     struct outcome *outcome = shell("@ compare " DESIGNS "quorum-3.json " DESIGNS
                                     "xprotect-standalone.json --years 10 --quiet");
     cr_expect_eq(outcome->status, 4, "%s", outcome->err);
-    static const char verdict[] = "B: no service in common with A.\n"
-                                  "Three nodes without a witness has errors: ";
+    static const char verdict[] =
+        "The designs cannot be compared.\nThey have no service in common.\n"
+        "Errors in Three nodes without a witness ";
     cr_expect_eq(strncmp(outcome->out, verdict, strlen(verdict)), 0, "%s", outcome->out);
     free(outcome);
 }

@@ -142,7 +142,7 @@ Test(subjects, one_rare_target_does_not_blur_the_others)
 Test(subjects, operators_in_no_room_are_named_as_an_assumption)
 {
     EXPECT(INIT("d.json", "--rooms 2") "@ campaign d.json --years 1 --width 999",
-           "The operators (OPS1) are in no site or room");
+           "The operators (OPS1) are assumed to be outside");
     EXPECT("@ campaign d.json --years 1 --set 'Computers[OPS1].FaultDomain=Room A' --json | "
            "jq .operators",
            "null");

@@ -30,7 +30,7 @@ Test(years_targets, are_the_headline_of_a_campaign)
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99%'",
            "Log-in meets its target of 99 %: 4 h ", "  Met\n");
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.99%' --target 'API=99.99%'",
-           "Log-in misses its target of 99.99 % by 3 h ", " per year. Also missed: API.",
+           "Log-in misses its target of 99.99 % by 3 h ", " per year. Both targets missed.",
            "  Missed by 3 h ");
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.95%' --method plain",
            "Log-in is too close to its target of 99.95 % to decide: ",
@@ -39,7 +39,7 @@ Test(years_targets, are_the_headline_of_a_campaign)
            "  Met, uncertain\n");
     /* the one that is missed, whatever the campaign is about */
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99%' --target 'Mobile and web=99.99%'",
-           "Mobile and web access misses its target of 99.99 % by ", "All other targets are met.");
+           "Mobile and web access misses its target of 99.99 % by ", "1 of 2 targets missed.");
 }
 
 /* The design's short form, and both kinds of targets in any order. */
@@ -112,15 +112,14 @@ Test(years_targets, tell_designs_and_values_apart)
 {
 #define BOTH GUIDE " " AVAILABILITY "redundant-storage.json" YEARS "--target 'Log in=99.96%'"
     EXPECT("@ compare " BOTH, " 99.96 % (3 h 30 min) ", " Missed by ", " Met, uncertain\n");
-    EXPECT("@ compare " BOTH " --quiet --width 999",
-           "Target of 99.96 % for log-in: met by B if the failure rates and repair "
-           "times are right; missed by A unless ");
+    EXPECT("@ compare " BOTH " --quiet --width 999", "A: Log in  99.96 % (3 h 30 min)  Missed by ",
+           "B: Log in  99.96 % (3 h 30 min)  Met, uncertain");
     /* a design without targets is measured by those of the first */
     EXPECT("jq '.design = \"" AVAILABILITY
            "\" + .design | .targets = {\"Log in\": {\"Availability\": "
            "99.999}}' " GUIDE " >own.json && @ compare own.json " AVAILABILITY
            "redundant-storage.json --years 300 --quiet --width 999",
-           "Target of 99.999 % for log-in: missed by A, B.\n");
+           "A: Log in  99.999 % ", "B: Log in  99.999 % ");
 #define SWEEP                                                                                      \
     "@ sweep " GUIDE " --years 300 --vary "                                                        \
     "'Failures.StorageFailure.Every=exponential(1y),exponential(5y),exponential(25y)' --quiet "    \
@@ -180,9 +179,8 @@ Test(years_targets, a_rare_miss_says_whether_a_single_failure_has_it)
         "for rest in 'Recording=node_10m --set Failures.ComputerHardware.Every=365d' "
         "'Recording=site_10m --set Failures.SitePower.Every=36500d'; do set -- $rest; "
         "@ campaign d.json --years 2000 --method plain --target \"$(echo $1 | tr _ ' ')\" $2 $3 | "
-        "tr -s '\\n ' ' ' | grep -o 'exceeds the target\\|No single failure exceeds'; done");
-    cr_expect_str_eq(outcome->out,
-                     "exceeds the target\nNo single failure exceeds\nexceeds the target\n", "%s%s",
-                     outcome->out, outcome->err);
+        "tr -s '\\n ' ' ' | grep -o 'exceeds the target\\|Missed only when'; done");
+    cr_expect_str_eq(outcome->out, "exceeds the target\nMissed only when\nexceeds the target\n",
+                     "%s%s", outcome->out, outcome->err);
     free(outcome);
 }

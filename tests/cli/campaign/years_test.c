@@ -71,7 +71,7 @@ Test(years, what_is_in_doubt_is_not_called_assumed)
                 "s/\"Failures\"/\"OperatorReaction\":\"9m\",&/' pair.json >doubt.json; "
                 "@ campaign doubt.json --years 20 --width 1000 --details",
            0, "(uncertain: 1 year). It alone moves the downtime of Cluster PAIR from 30 min to 2 h",
-           "assumed");
+           "(assumed");
 }
 
 /* A node without cables is no node more, and the program is not to blame for what it does. */
@@ -82,7 +82,7 @@ Test(years, errors_in_a_design_are_told_with_the_answer)
                                "Cluster3 has no access to disk Data; ";
     char line[1024];
     (void)snprintf(line, sizeof line,
-                   "@ compare " GUIDE " --with %s --as third --years 300 --quiet --width 1000",
+                   "@ compare " GUIDE " --with %s --as third --years 300 --details --width 1000",
                    third);
     struct outcome *outcome = shell(line);
     cr_expect_not_null(strstr(outcome->out, "third has errors: "), "%s", outcome->out);

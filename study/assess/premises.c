@@ -1,0 +1,68 @@
+/* Simulates the recommended design with what its file leaves open. */
+#include "study/assess/premises.h"
+
+#include "campaign/measure.h"
+#include "models/design/workstations.h"
+#include "study/assess/progress.h"
+#include "study/control_room.h"
+#include "study/evaluation/failures/classes.h"
+
+/* Keeps the first target that is lost; failing that, the first that is missed by notably more. */
+static void weigh(const struct cs_search *search, cs_upgrade_set set, struct cs_change change,
+                  const struct cs_premise_case **worst)
+{
+    const struct cs_screened *changed = cs_search_try(search, set, change);
+    if (changed == NULL) {
+        return;
+    }
+    const double *const values[2] = {cs_screened_of(search, set)->values, changed->values};
+    struct cs_premise_case place = {.place = change.value};
+    const struct cs_space *space = search->space;
+    for (size_t v = 0; v < space->problem.n_goals; v++) {
+        const struct cs_premise_case *known = *worst;
+        if (values[1][v] <= space->problem.limits[v] ||
+            values[1][v] - values[0][v] <= cs_negligible_gain(space, v, values[1][v], true)) {
+            continue;
+        }
+        place.subject = search->criteria[v].subject;
+        place.goal = search->criteria[v].goal;
+        place.is_lost = cs_meets_target_of(space, values[0], v);
+        if (known == NULL || (place.is_lost && !known->is_lost)) {
+            *worst = CS_COPY_ARRAY(search->arena, &place, 1);
+        }
+    }
+}
+
+/* That of the first recording server with a target, if the cameras have none; else CS_NONE. */
+static int recorders_network(const struct cs_search *search)
+{
+    const struct cs_goals *goals = &search->evaluator->goals;
+    for (size_t s = 0; goals->count > 0 && s < goals->n_subjects; s++) {
+        const char *service = goals->subjects[s].services[0];
+        const int computer = cs_computer_of_service(search->design, service);
+        if (computer != CS_NONE && cs_lacks_camera_network(search->design, service)) {
+            return search->design->computers[computer].network;
+        }
+    }
+    return CS_NONE;
+}
+
+void cs_premises_try(const struct cs_search *search, cs_upgrade_set set,
+                     struct cs_assessment *assessment)
+{
+    const struct cs_design *design = search->design;
+    const struct cs_unplaced_operators open = cs_unplaced_operators(design);
+    for (int i = 0; i < open.n_places; i++) {
+        const char *place = design->infrastructure.domains[open.places[i]].name;
+        const struct cs_change change = {cs_arena_printf(search->arena, "Computers[%s].FaultDomain",
+                                                         design->computers[open.computer].name),
+                                         place};
+        weigh(search, set, change, &assessment->operators);
+    }
+    const int network = recorders_network(search);
+    if (network != CS_NONE) {
+        weigh(search, set,
+              (struct cs_change){"XProtect.CameraNetwork", design->networks[network].name},
+              &assessment->cameras);
+    }
+}

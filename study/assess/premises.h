@@ -1,0 +1,13 @@
+/* study/assess/premises.h: whether the answer depends on what the design leaves open. */
+#ifndef CS_STUDY_ASSESS_PREMISES_H
+#define CS_STUDY_ASSESS_PREMISES_H
+
+#include "study/assess/search.h"
+
+/* If the servers are in several rooms or sites and the operators' computer is in none, tries it in
+ * each with the recommended `set`, and sets `operators`. Likewise for `cameras`, on the
+ * network of the recording servers. */
+void cs_premises_try(const struct cs_search *search, cs_upgrade_set set,
+                     struct cs_assessment *assessment);
+
+#endif
