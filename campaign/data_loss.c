@@ -92,7 +92,8 @@ struct cs_loss_rate cs_hazard_loss_rate(const struct cs_design *design,
     double rate = loss.most > 0 || loss.is_unknown
                       ? rate_of(design, hazard) * share_of(design, target, hazard)
                       : 0.0;
-    struct cs_loss_rate found = {.is_tested = rate > 0.0,
+    struct cs_loss_rate found = {.is_tested = rate > 0.0 ||
+                                              (target->loss_after != 0 && !hazard->never),
                                  .is_unknown = rate > 0.0 && loss.is_unknown};
     if (loss.most == CS_TIME_MAX) {
         found.destroyed = rate;

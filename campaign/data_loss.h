@@ -10,8 +10,8 @@
 struct cs_loss_rate {
     double restored; /* by a restore, forced failover or split brain, which a campaign counts too */
     double destroyed; /* by the others */
-    bool is_tested;   /* a failure with a rate destroys one of the databases */
-    bool is_unknown;  /* and the design doesn't say whether that has backups */
+    bool is_tested;   /* a failure with a rate is of the target's types, or destroys a database */
+    bool is_unknown;  /* it destroys one, and the design doesn't say whether that has backups */
 };
 
 /* Of one failure process, and of all of the design. */

@@ -183,6 +183,22 @@ enum cs_sizing_standing cs_target_standing(const struct cs_sizing_service *servi
     return CS_STANDING_NONE;
 }
 
+bool cs_is_missed_by_overlaps(const struct cs_sizing_service *service,
+                              enum cs_sizing_target_kind kind)
+{
+    return kind >= CS_SIZING_OUTAGES && kind < CS_SIZING_DATA_LOSS &&
+           cs_target_standing(service, kind) == CS_STANDING_MISSED &&
+           (cs_judged(service, kind)->target.met_alone >> cs_type_of_kind(kind) & 1) != 0;
+}
+
+bool cs_wins_target(const struct cs_sizing_service *own, const struct cs_sizing_service *rival,
+                    enum cs_sizing_target_kind kind)
+{
+    return cs_target_standing(rival, kind) == CS_STANDING_MISSED &&
+           (cs_is_met(cs_target_standing(own, kind)) ||
+            (cs_is_missed_by_overlaps(own, kind) && !cs_is_missed_by_overlaps(rival, kind)));
+}
+
 enum cs_sizing_standing cs_worst_standing(const struct cs_sizing_service *service)
 {
     enum cs_sizing_standing worst = CS_STANDING_NONE;

@@ -65,4 +65,13 @@ cs_worst_standing(const struct cs_sizing_service *service); /* of all kinds */
 /* The downtime of a year that the target for the availability allows, in microseconds. */
 double cs_allowed_downtime(const struct cs_sizing_service *service);
 
+/* Whether the limit is missed, although it holds after every single failure. */
+bool cs_is_missed_by_overlaps(const struct cs_sizing_service *service,
+                              enum cs_sizing_target_kind kind);
+
+/* Whether `own` meets a target that `rival` misses: always, or after single failures. Either may be
+ * NULL. */
+bool cs_wins_target(const struct cs_sizing_service *own, const struct cs_sizing_service *rival,
+                    enum cs_sizing_target_kind kind);
+
 #endif

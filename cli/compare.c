@@ -16,6 +16,7 @@
 #include "scenarios/reader/override.h"
 #include "study/years/comparison.h"
 #include "study/years/price.h"
+#include "study/years/rare_misses.h"
 #include "study/years/settings.h"
 
 enum { DESIGNS_MOST = 26 }; /* as many as there are letters to call them by */
@@ -224,6 +225,11 @@ static int compare_entries(const struct cs_args *args, struct cs_plan_of_years *
     *compared = cs_years_compare(args->arena, plan, all.scenarios, all.count);
     if (compared->comparison != NULL) {
         complete(args, &all, compared);
+        for (size_t i = 0; !compared->interrupted && i < all.count; i++) {
+            compared->interrupted = cs_source_is_regular(all.sources[i]) &&
+                                    !cs_rare_misses_explain(all.sources[i], all.scenarios[i],
+                                                            &plan->workers, compared->designs[i]);
+        }
     }
     return CS_EXIT_HELD;
 }

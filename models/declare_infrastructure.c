@@ -95,13 +95,9 @@ static void set_hypervisor(struct cs_world *w)
 
 static void set_assumed_place(struct cs_world *w, const char *subject, const char *name, int domain)
 {
-    const struct cs_domain *it = domain == CS_NONE ? NULL
-                                                   : &w->design->infrastructure.domains[domain];
-    for (int i = 0; it != NULL && i < it->n_assumed; i++) {
-        if (cs_same_name(it->assumed[i], name)) {
-            cs_set_text(w, subject, "FaultDomain", it->name, CS_PROV_ASSUMED, w->design->file);
-            return;
-        }
+    if (cs_is_place_assumed(w->design, domain, name)) {
+        cs_set_text(w, subject, "FaultDomain", w->design->infrastructure.domains[domain].name,
+                    CS_PROV_ASSUMED, w->design->file);
     }
 }
 

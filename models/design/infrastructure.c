@@ -59,6 +59,16 @@ bool cs_is_in_branch(const struct cs_design *design, int domain)
             !cs_domain_within(design, cs_machine_domain(design, design->n_nodes + manager), site));
 }
 
+bool cs_is_place_assumed(const struct cs_design *design, int domain, const char *name)
+{
+    const struct cs_domain *domains = design->infrastructure.domains;
+    bool is = false;
+    for (int i = 0; domain != CS_NONE && i < domains[domain].n_assumed; i++) {
+        is = is || cs_same_name(domains[domain].assumed[i], name);
+    }
+    return is;
+}
+
 int cs_machine_domain(const struct cs_design *design, int machine)
 {
     const struct cs_infrastructure *all = &design->infrastructure;

@@ -105,6 +105,9 @@ int cs_count_domains(const struct cs_design *design, enum cs_domain_type type);
  * Nobody would move a central server there. */
 bool cs_is_in_branch(const struct cs_design *design, int domain);
 
+/* Whether it is only a guess that the part of this name is in `domain`, which may be CS_NONE. */
+bool cs_is_place_assumed(const struct cs_design *design, int domain, const char *name);
+
 /* The innermost fault domain of something, as designed; CS_NONE if it is in none. */
 int cs_machine_domain(const struct cs_design *design, int machine);
 int cs_storage_domain(const struct cs_design *design); /* CS_NONE, too, if it is mirrored */

@@ -207,8 +207,7 @@ static const char *say_budget(const struct cs_assessment_summary *summary)
 
 void cs_select_choice(struct cs_assessment_summary *summary)
 {
-    summary->choice = cs_join(summary->words, say_choice(summary), " ",
-                              summary->assessment->unused_prices);
+    summary->choice = say_choice(summary);
     summary->budget = summary->assessment->budget == NULL ? NULL : say_budget(summary);
     select_others(summary);
     select_alternatives(summary);

@@ -177,6 +177,7 @@ static void put_blocks(struct cs_text *out, const struct cs_assessment_summary *
     struct cs_document page = cs_draft(summary->words);
     const struct cs_assessment_layout layout = {&page, summary, false};
     cs_assessment_add_overview(&layout);
+    cs_tell_optional(&page, CS_INK_FAINT, summary->assessment->unused_prices);
     if (summary->assessment->n_steps > 0) {
         cs_doc_section(&page, "proposal", CS_T_ASSESS_PROPOSED);
         cs_assessment_add_steps(&layout);
@@ -212,7 +213,8 @@ static void put_summary(struct cs_text *out, const struct cs_assessment_summary 
     cs_json_text(out, "remaining", summary->remaining);
     cs_json_text(out, "robustness", summary->robustness);
     put_blocks(out, summary);
-    cs_json_text(out, "choice", summary->choice);
+    cs_json_text(out, "choice",
+                 cs_join(summary->words, summary->choice, " ", summary->assessment->unused_prices));
     cs_json_text(out, "excluded", summary->excluded);
     cs_json_text(out, "basis", summary->basis);
     put_subject_rows(out, summary);

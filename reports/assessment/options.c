@@ -72,6 +72,16 @@ static void add_option(struct cs_document *document, const struct cs_upgrade *up
     cs_doc_add(document, effect, ink, 0);
 }
 
+/* A short report leaves out the options that it has no effect for. */
+static bool is_listed(const struct cs_assessment_layout *layout, const struct cs_upgrade *it)
+{
+    const struct cs_assessment *assessment = layout->summary->assessment;
+    return !cs_combination_has(assessment->after.combination, it) &&
+           (it->excluded != NULL ? strcmp(it->excluded, "forbidden") == 0
+                                 : layout->is_terminal || layout->document->cover->is_full ||
+                                       find_alone(assessment, it) != NULL);
+}
+
 /* The recommended ones come first. Their figures are in the table of changes. */
 static void add_table(const struct cs_assessment_layout *layout)
 {
@@ -93,8 +103,7 @@ static void add_table(const struct cs_assessment_layout *layout)
     }
     for (size_t i = 0; i < assessment->n_upgrades; i++) {
         const struct cs_upgrade *it = &assessment->upgrades[i];
-        if (!cs_combination_has(assessment->after.combination, it) &&
-            (it->excluded == NULL || strcmp(it->excluded, "forbidden") == 0)) {
+        if (is_listed(layout, it)) {
             add_option(document, it, say_effect(summary, it), CS_INK_PLAIN);
             has_estimates = has_estimates || find_alone(assessment, it) != NULL;
         }
@@ -146,7 +155,12 @@ static void add_untried(const struct cs_assessment_layout *layout)
 
 void cs_assessment_add_options(const struct cs_assessment_layout *layout)
 {
-    if (layout->summary->assessment->n_upgrades + layout->summary->n_untried > 0) {
+    const struct cs_assessment *assessment = layout->summary->assessment;
+    size_t count = assessment->n_steps + layout->summary->n_untried;
+    for (size_t i = 0; i < assessment->n_upgrades; i++) {
+        count += is_listed(layout, &assessment->upgrades[i]);
+    }
+    if (count > 0) {
         cs_doc_section(layout->document, "options", CS_T_ASSESS_OPTIONS);
         add_table(layout);
         add_untried(layout);

@@ -97,8 +97,12 @@ void cs_assessment_add_overview(const struct cs_assessment_layout *layout)
     cs_tell_optional(document, CS_INK_PLAIN, needs_causes ? summary->remaining : NULL);
     cs_tell_optional(document, CS_INK_PLAIN, summary->operators);
     cs_tell_optional(document, CS_INK_PLAIN, summary->robustness);
-    const char *const notes[] = {summary->budget, summary->choice, summary->excluded,
-                                 needs_causes ? summary->not_tried : NULL, summary->basis};
+    const char *const notes[] = {summary->budget,
+                                 summary->choice,
+                                 layout->is_terminal ? summary->assessment->unused_prices : NULL,
+                                 summary->excluded,
+                                 needs_causes ? summary->not_tried : NULL,
+                                 summary->basis};
     const char *text = NULL;
     for (size_t i = 0; i < CS_LEN(notes); i++) {
         text = cs_join(document, text, " ", notes[i]);

@@ -58,6 +58,7 @@ void cs_assessment_add_weak_points(const struct cs_assessment_layout *layout)
                            : NULL);
     cs_doc_text(document, CS_INK_PLAIN, cs_join(document, weak->headline, ". ", weak->sentence));
     cs_tell_optional(document, CS_INK_BAD, weak->always_out);
+    const char *kinds = NULL;
     if (weak->points->n_findings > 0) {
         const struct cs_column columns[] = {
             {cs_doc_fixed(document, CS_T_WEAK_FAILURE), CS_ALIGN_START, 7},
@@ -70,6 +71,7 @@ void cs_assessment_add_weak_points(const struct cs_assessment_layout *layout)
                 !are_rare(list)) {
                 add_list(document, list, list->title,
                          kind == CS_WEAK_SINGLE ? MOST_SINGLES : MOST_PAIRS);
+                kinds = kind == CS_WEAK_SINGLE ? NULL : cs_doc_fixed(document, CS_T_WEAK_KINDS_ARE);
             }
         }
         if (cs_assessment_sides(layout) > 1) {
@@ -84,5 +86,5 @@ void cs_assessment_add_weak_points(const struct cs_assessment_layout *layout)
         document, CS_INK_FAINT,
         cs_join(document,
                 weak->points->n_findings > 0 ? cs_doc_fixed(document, CS_T_ASSESS_WEAK_ARE) : NULL,
-                " ", weak->basis));
+                " ", cs_join(document, kinds, " ", weak->basis)));
 }

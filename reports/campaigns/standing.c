@@ -111,8 +111,7 @@ static const char *say_missed(const struct cs_document *document,
 {
     struct cs_arena *arena = document->arena;
     const struct cs_sizing_target *target = &service->target;
-    if (cs_times_exceeded(service, kind) > 0 &&
-        (target->met_alone >> cs_type_of_kind(kind) & 1) != 0) {
+    if (cs_is_missed_by_overlaps(service, kind)) {
         return CS_SAID(document, CS_T_FRONT_MISSED_BY_OVERLAPS,
                        {"often", cs_say_exceeded(document, service, kind)});
     }

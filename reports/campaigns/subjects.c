@@ -144,6 +144,7 @@ static double change_of(const struct cs_sizing_comparison *comparison,
  * headline, which the verdicts then say. */
 static const char *find_lead(const struct cs_sizing_comparison *comparison)
 {
+    const double margin = 1.1; /* of about equal differences, the first service leads */
     const char *lead = NULL;
     double largest = 0;
     for (size_t d = 1; d < comparison->n_designs; d++) {
@@ -159,7 +160,7 @@ static const char *find_lead(const struct cs_sizing_comparison *comparison)
             const struct cs_sizing *design = comparison->designs[d];
             matters = matters || cs_is_subject(design, cs_sizing_find(design, difference->subject));
         }
-        if (matters && change_of(comparison, difference) > largest) {
+        if (matters && change_of(comparison, difference) > margin * largest) {
             largest = change_of(comparison, difference);
             lead = difference->subject;
         }

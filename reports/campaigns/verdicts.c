@@ -1,6 +1,7 @@
 #include "reports/campaigns/verdicts.h"
 
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "reports/campaigns/shared_values.h"
@@ -126,6 +127,13 @@ static struct hinge find_hinge(struct cs_arena *arena, const struct cs_sizing_se
     }
     bool nearly_all = less ? one.more_us <= most.more_us / 10 * 9
                            : one.more_us >= most.more_us / 10 * 9;
+    /* A part that the other design only names differently has an opposite of its own size. */
+    const struct cs_sizing_service *better = sides[less];
+    for (size_t i = 0; one.name != NULL && i < better->n_causes; i++) {
+        const char *name = better->causes[i].name;
+        nearly_all &= !is_called(name, most.name) ||
+                      llabs(more_of(sides, name) + one.more_us) > llabs(one.more_us) / 2;
+    }
     return one.name != NULL && nearly_all ? one : most;
 }
 

@@ -251,4 +251,7 @@ enum cs_fixed_text cs_phase_source(const struct cs_phase *phase);
 /* Whether its length was measured on the design's cluster. */
 bool cs_phase_is_measured(const struct cs_phase *phase);
 
+/* Whether outages besides the longest add a thousandth or more, or last. `served` may be NULL. */
+bool cs_has_further_outages(const struct cs_served *served);
+
 #endif

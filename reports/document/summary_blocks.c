@@ -66,7 +66,7 @@ static enum cs_ink ink_of(const struct cs_summary_row *row, enum column column)
 static bool has_several_outages(const struct cs_summary_services *services)
 {
     for (size_t i = 0; i < services->n_main; i++) {
-        if (services->rows[i].served != NULL && services->rows[i].served->n_outages > 1) {
+        if (cs_has_further_outages(services->rows[i].served)) {
             return true;
         }
     }
@@ -132,9 +132,12 @@ static void add_table(struct cs_document *document, const struct cs_summary *sum
                            [TARGET] = targets,
                            [FIGURE] = true,
                            [LONGEST] = several && !targets && width == 0,
-                           [RANGE] = document->report->spread != NULL,
+
                            [TOTAL] = several && targets,
                            [RESULT] = targets};
+    for (size_t i = 0; i < services->n_main; i++) {
+        shown[RANGE] |= services->rows[i].spread != NULL;
+    }
     if (targets && width > 0 && width_of(document, summary, shown) > width) {
         shown[RANGE] = false; /* the results say what the repetitions came to */
     }

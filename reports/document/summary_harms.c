@@ -30,7 +30,8 @@ static bool needs_row(const struct cs_report *report, const struct cs_harm *harm
 /* "90 of 180 cameras", "up to 2 of 4 servers"; of a harm that lasts, what is missing at the end. */
 static const char *extent_of(const struct cs_report *report, const struct cs_partial_loss *loss)
 {
-    bool lasts = loss->ongoing > 0;
+    /* Earlier intervals may be those of other servers. */
+    bool lasts = loss->ongoing > 0 && loss->time->n_outages == 1;
     const char *text = cs_cameras_text(report->story, report->outages,
                                        lasts ? loss->is_ongoing : loss->is_affected);
     if (text == NULL) {

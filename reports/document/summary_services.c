@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "outcome/importance.h"
+#include "outcome/partial.h"
 #include "reports/document/summary.h"
 #include "reports/document/summary_harms.h"
 #include "reports/story/until.h"
@@ -23,9 +24,12 @@ const char *cs_doc_span(const struct cs_report *report, cs_time span)
 static bool ends_in_whole_outage(const struct cs_report *report, const struct cs_served *served)
 {
     const struct cs_served *whole = cs_served_find(report->outages, served->told->id);
-    return whole != NULL && whole->partial != NULL && whole->partial->time == served &&
-           cs_served_is_down(whole) &&
-           whole->outages[whole->n_outages - 1].from == served->outages[served->n_outages - 1].to;
+    if (whole == NULL || whole->partial == NULL || whole->partial->time != served ||
+        cs_doc_is_still_out(served)) {
+        return false;
+    }
+    const cs_time end = cs_doc_longest(served)->to;
+    return cs_time_available(whole, end, end + 1) == 0;
 }
 
 const char *cs_doc_downtime(const struct cs_report *report, const struct cs_served *served)
@@ -205,7 +209,9 @@ static void add_row(const struct cs_report *report, struct cs_summary_services *
         }
     }
     /* The repetitions are known for all outages of a service together. */
-    bool has_range = served != NULL && (target == NULL || is_for_all_outages(target));
+    bool has_range = served != NULL && (target == NULL || is_for_all_outages(target) ||
+                                        (target->kind != CS_TARGET_DATA && served->longest > 0 &&
+                                         target->longest == served->longest));
     services->rows[services->n_rows++] = (struct cs_summary_row){
         .served = served,
         .target = target,
@@ -321,13 +327,20 @@ const char *cs_summary_figure(const struct cs_report *report, const struct cs_su
     return row->differs ? FILLED(report, CS_T_HEAD_UP_TO, {"span", text}) : text;
 }
 
+bool cs_has_further_outages(const struct cs_served *served)
+{
+    return served != NULL && served->n_outages > 1 &&
+           (cs_doc_is_still_out(served) ||
+            served->total - served->longest >= served->longest / 1000);
+}
+
 const char *cs_summary_longest(const struct cs_report *report, const struct cs_summary_row *row)
 {
     const struct cs_target *target = row->target;
     const struct cs_served *served = row->served;
     if (cs_row_is_loss(row) ||
         (target != NULL && (served == NULL || !is_for_all_outages(target))) ||
-        (served->n_outages < 2 && row->longest == served->total)) {
+        (!cs_has_further_outages(served) && row->longest == served->longest)) {
         return cs_summary_figure(report, row);
     }
     const char *span = cs_doc_span(report, row->longest);
@@ -378,25 +391,46 @@ static const char *others_of(const struct cs_report *report,
                                   {"missed", number(report, missed)}));
 }
 
-static const char *unaffected_of(const struct cs_report *report,
-                                 const struct cs_summary_services *services)
+/* In how many of the repetitions the service was interrupted. */
+static size_t count_hit_runs(const struct cs_report *report,
+                             const struct cs_summary_service *service)
+{
+    size_t count = 0;
+    for (size_t i = 0; service->spread != NULL && i < report->spread->count; i++) {
+        count += service->spread->times[i].out > 0;
+    }
+    return count;
+}
+
+/* The services that this run spares: those that other runs interrupt, or the rest. */
+static const char *spared_of(const struct cs_report *report,
+                             const struct cs_summary_services *services, bool by_luck)
 {
     struct cs_name_list names = {0};
     bool *done = CS_NEW_ARRAY(report->story->arena, bool, services->count + 1);
     for (size_t i = services->interrupted; i < services->count; i++) {
-        done[i] = cs_is_harmed(report->story, &services->harms, services->list[i].served);
+        done[i] = by_luck != (count_hit_runs(report, &services->list[i]) > 0) ||
+                  (!by_luck &&
+                   cs_is_harmed(report->story, &services->harms, services->list[i].served));
     }
     for (size_t i = services->interrupted; i < services->count; i++) {
         const struct cs_served *served = services->list[i].served;
         if (done[i]) {
             continue;
         }
-        size_t count = 0;
+        size_t count = 0, runs = 0;
+        cs_time most = 0;
         for (size_t j = i; j < services->count; j++) {
             bool same = !done[j] && cs_is_same_service_family(services->list[j].served->told->id,
                                                               served->told->id);
             count += same;
             done[j] = done[j] || same;
+            if (same && by_luck) {
+                const size_t hit = count_hit_runs(report, &services->list[j]);
+                const cs_time out = services->list[j].spread->times[report->spread->count - 1].out;
+                runs = hit > runs ? hit : runs;
+                most = out > most ? out : most;
+            }
         }
         const char *id = served->told->id;
         const char *name = count > 1 && count == family_size(services, id)
@@ -404,8 +438,15 @@ static const char *unaffected_of(const struct cs_report *report,
                                : cs_summary_name(report, services, served, count);
         bool for_all = cs_served_unhurt(report->story, report->outages, served) ==
                        served->told->name;
-        cs_name_list_add(&names,
-                         for_all ? name : FILLED(report, CS_T_FIRST_LOGGED_IN, {"name", name}));
+        if (by_luck) {
+            name = FILLED(report, CS_T_FIRST_IN_RUNS, {"name", name},
+                          {"count", number(report, runs)},
+                          {"total", number(report, report->spread->count)},
+                          {"span", cs_doc_span(report, most)});
+        } else if (!for_all) {
+            name = FILLED(report, CS_T_FIRST_LOGGED_IN, {"name", name});
+        }
+        cs_name_list_add(&names, name);
     }
     return cs_name_list_text(report, &names);
 }
@@ -417,7 +458,13 @@ struct cs_summary_services cs_summary_services(const struct cs_report *report)
     list_rows(report, &services);
     cs_harm_rows_add(report, &services);
     services.others = others_of(report, &services);
-    services.unaffected = unaffected_of(report, &services);
+    services.unaffected = spared_of(report, &services, false);
+    const char *lucky = spared_of(report, &services, true);
+    if (lucky[0] != '\0') {
+        services.others = cs_arena_printf(
+            report->story->arena, "%s%s%s", services.others, services.others[0] == '\0' ? "" : ". ",
+            FILLED(report, CS_T_FIRST_IN_OTHER_RUNS, {"names", lucky}));
+    }
     return services;
 }
 

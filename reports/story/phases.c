@@ -1,6 +1,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "outcome/blockers.h"
 #include "outcome/index.h"
 #include "outcome/lookup.h"
 #include "reports/language/language.h"
@@ -732,6 +733,31 @@ static void tell_lasting(struct cs_phases *phases, const struct cs_story *story,
     set_label(&phases->list[phases->count - 1], story, CS_T_PHASE_STILL_OUT);
 }
 
+/* The repair of the outage's root between two times, if that fault blocked until then; NULL. */
+static const struct cs_record *awaited_repair(const struct cs_story *story,
+                                              const struct cs_served *served,
+                                              const struct cs_outage *outage, cs_time from,
+                                              cs_time to)
+{
+    const struct cs_record *repair = outage->root == NULL
+                                         ? NULL
+                                         : cs_last_record(story, CS_KIND_REPAIR,
+                                                          outage->root->subject, to - 1);
+    if (repair == NULL || repair->t_us <= from || !cs_is_repair_of(repair, outage->root)) {
+        return NULL;
+    }
+    const struct cs_outage moment = {.from = repair->t_us - 1, .to = repair->t_us};
+    const struct cs_blocked_intervals before = cs_blocked_intervals_find(story, served, &moment);
+    for (size_t i = 0; before.count > 0 && i < before.list->count; i++) {
+        const struct cs_blocking *it = &before.list->list[i];
+        if (it->stands && it->cause == outage->root &&
+            !cs_blocker_has(it->reason, CS_BLOCKS_NO_FAILOVER)) {
+            return repair;
+        }
+    }
+    return NULL;
+}
+
 struct cs_phases *cs_phases_find(const struct cs_story *story, const struct cs_served *served,
                                  const struct cs_outage *outage)
 {
@@ -759,6 +785,15 @@ struct cs_phases *cs_phases_find(const struct cs_story *story, const struct cs_s
     cs_time from = outage->from;
     for (size_t i = 1; i <= depth; i++) {
         if (path[i]->t_us > from) {
+            const struct cs_record *repair = cs_story_is_retry(path[i - 1])
+                                                 ? awaited_repair(story, served, outage, from,
+                                                                  path[i]->t_us)
+                                                 : NULL;
+            if (repair != NULL) { /* no retry could succeed before it */
+                phases->list[0] = hop_phase(story, repair, repair, repair, outage->from);
+                phases->count = 1;
+                from = repair->t_us;
+            }
             const struct cs_record *telling = telling_one(story, path, i, depth);
             from = add_hop(phases, story, path[i - 1], path[i], telling, from);
             tell_reasons(phases, story, served, telling);

@@ -163,15 +163,33 @@ static const char *say_named(const struct cs_weak_words *words, const struct cs_
     return text;
 }
 
+/* The named lines for tables. Neighbours with the same outage share one. */
+static void merge_named(const struct cs_weak_words *words, struct cs_weak_row *row)
+{
+    row->merged = CS_NEW_ARRAY(words->arena, struct cs_weak_line, row->n_named);
+    struct cs_weak_line *last = NULL;
+    for (const struct cs_weak_line *it = row->lines; it < row->lines + row->n_lines; it++) {
+        if (it->is_named && last != NULL && last->missed == it->missed &&
+            cs_same_text(last->outage, it->outage) && cs_same_text(last->downtime, it->downtime)) {
+            last->service = CS_WEAK_SAY(words, CS_T_WEAK_COMMA, {"first", last->service},
+                                        {"second", it->service});
+            last->brief = CS_WEAK_SAY(words, CS_T_WEAK_OF_SERVICE, {"service", last->service},
+                                      {"outage", last->outage});
+        } else if (it->is_named) {
+            last = &row->merged[row->n_merged++];
+            *last = *it;
+        }
+    }
+}
+
 void cs_weak_add_effects(const struct cs_weak_words *words, struct cs_weak_row *row)
 {
     size_t subjects = row->finding->n_steps == 1 ? add_single(words, row) : add_pair(words, row);
     size_t more = subjects - row->n_named, count = 0;
     const char *briefs[CS_WEAK_MOST_LINES];
-    for (size_t i = 0; i < row->n_lines; i++) {
-        if (row->lines[i].is_named) {
-            briefs[count++] = row->lines[i].brief;
-        }
+    merge_named(words, row);
+    for (; count < row->n_merged; count++) {
+        briefs[count] = row->merged[count].brief;
     }
     row->service = row->finding->outages->service->name;
     row->outage = row->lines->outage;

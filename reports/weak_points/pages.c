@@ -1,5 +1,5 @@
-/* The report on weak points: the summary on page one, then an appendix with tables of the findings.
- * The full report describes each of them, with the command that replays it. */
+/* The report on weak points: the summary on page one, then reasons, pictures and the method.
+ * The full report describes each finding, with the command that replays it. */
 #include <string.h>
 
 #include "reports/weak_points/layout.h"
@@ -10,8 +10,8 @@ static void add_changes(const struct cs_weak_layout *layout)
 {
     struct cs_document *document = layout->document;
     const struct cs_weak_summary *summary = layout->summary;
+    cs_weak_add_text(layout, CS_INK_PLAIN, summary->no_changes);
     if (summary->n_changes == 0) {
-        cs_weak_add_text(layout, CS_INK_PLAIN, summary->no_changes);
         return;
     }
     cs_doc_section(document, "advice", CS_T_ADVICE);
@@ -45,7 +45,8 @@ static void add_table_note(const struct cs_weak_layout *layout)
     } sentences[] = {{summary->points->findings->defeats_domains, CS_T_WEAK_DOMAINS_FIRST},
                      {true, CS_T_WEAK_FIGURES_ARE},
                      {has_two, CS_T_WEAK_KINDS_ARE},
-                     {has_unrated, CS_T_WEAK_NO_RATE_IS}};
+                     {has_unrated, CS_T_WEAK_NO_RATE_IS},
+                     {!cs_has_appendix(layout->document->cover), CS_T_WEAK_IN_FULL}};
     struct cs_text note = {0};
     for (size_t i = 0; i < CS_LEN(sentences); i++) {
         if (sentences[i].applies) {
@@ -112,15 +113,12 @@ static void add_heat_map(const struct cs_weak_layout *layout)
     }
 }
 
-static void add_section(const struct cs_weak_layout *layout, const struct cs_weak_list *list,
-                        size_t shown)
+static void add_section(const struct cs_weak_layout *layout, const struct cs_weak_list *list)
 {
     struct cs_document *document = layout->document;
-    const char *all = cs_doc_number(document, list->count);
     cs_doc_section_named(document, list->id, list->title);
-    cs_doc_set_more(document, CS_WEAK_SAY(&layout->summary->words,
-                                          shown == list->count ? CS_T_WEAK_ROWS : CS_T_WEAK_LARGEST,
-                                          {"count", cs_doc_number(document, shown)}, {"all", all}));
+    cs_doc_set_more(document, CS_WEAK_SAY(&layout->summary->words, CS_T_WEAK_ROWS,
+                                          {"count", cs_doc_number(document, list->count)}));
     cs_weak_add_text(layout, CS_INK_FAINT, list->meaning);
 }
 
@@ -128,38 +126,8 @@ static void add_section(const struct cs_weak_layout *layout, const struct cs_wea
 static void add_differences(const struct cs_weak_layout *layout, const struct cs_weak_list *list)
 {
     if (list->count > list->n_shown) {
-        add_section(layout, list, list->count);
+        add_section(layout, list);
         cs_weak_add_table(layout, list, NULL);
-    }
-}
-
-/* The default report has every single failure. Of two failures it has the first rows, and those
- * of page one. */
-static bool is_listed(const struct cs_weak_layout *layout, const struct cs_weak_row *row)
-{
-    enum { FIRST = 10, FEW = 15 };
-    const struct cs_weak_list *list = &layout->summary->lists[row->finding->kind];
-    return layout->document->cover->is_full || row->finding->kind == CS_WEAK_SINGLE ||
-           list->count <= FEW || row <= list->rows[FIRST - 1] || row->is_shown;
-}
-
-static void add_main_rows(const struct cs_weak_layout *layout, enum cs_weak_kind kind)
-{
-    const struct cs_weak_list *list = &layout->summary->lists[kind];
-    struct cs_weak_list kept = {
-        .rows = CS_NEW_ARRAY(layout->document->arena, const struct cs_weak_row *, list->count + 1)};
-    for (size_t i = 0; i < list->count; i++) {
-        kept.rows[kept.count] = list->rows[i];
-        kept.count += is_listed(layout, list->rows[i]);
-    }
-    if (kept.count == 0) {
-        return;
-    }
-    add_section(layout, list, kept.count);
-    cs_weak_add_table(layout, &kept, NULL);
-    if (kept.count < list->count) {
-        cs_doc_text(layout->document, CS_INK_FAINT,
-                    cs_doc_fixed(layout->document, CS_T_WEAK_IN_FULL));
     }
 }
 
@@ -194,8 +162,7 @@ static const char *say_helped(const struct cs_weak_layout *layout, const struct 
     struct cs_text numbers = {0};
     for (const struct cs_weak_row *it = summary->rows;
          it < summary->rows + summary->points->n_findings; it++) {
-        if (it->advice != NULL && is_listed(layout, it) &&
-            strcmp(it->advice->title, row->advice->title) == 0) {
+        if (it->advice != NULL && strcmp(it->advice->title, row->advice->title) == 0) {
             if (it < row) {
                 return NULL;
             }
@@ -218,8 +185,7 @@ static void add_all_changes(const struct cs_weak_layout *layout)
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (const struct cs_weak_row *it = summary->rows;
          it < summary->rows + summary->points->n_findings; it++) {
-        const char *numbers = it->advice == NULL || !is_listed(layout, it) ? NULL
-                                                                           : say_helped(layout, it);
+        const char *numbers = it->advice == NULL ? NULL : say_helped(layout, it);
         if (numbers != NULL) {
             cs_doc_add(document,
                        it->advice->price == NULL ? it->advice->title
@@ -244,7 +210,11 @@ static void add_list(const struct cs_weak_layout *layout, enum cs_weak_kind kind
     if (list->count == 0) {
         return;
     }
-    add_section(layout, list, list->count);
+    add_section(layout, list);
+    if (!document->cover->is_full) {
+        cs_weak_add_table(layout, list, NULL);
+        return;
+    }
     if (kind != CS_WEAK_SINGLE) {
         cs_weak_add_table(layout, list, cs_doc_fixed(document, CS_T_WEAK_OVERVIEW));
         cs_doc_set_depth(document, CS_DEPTH_SCREEN);
@@ -259,17 +229,20 @@ static void add_list(const struct cs_weak_layout *layout, enum cs_weak_kind kind
 static void add_findings(const struct cs_weak_layout *layout)
 {
     const struct cs_weak_summary *summary = layout->summary;
-    bool is_full = layout->document->cover->is_full;
     add_differences(layout, &summary->added);
     add_differences(layout, &summary->worse);
     add_differences(layout, &summary->gone);
     add_differences(layout, &summary->better);
-    if (is_full) {
+    if (!cs_has_appendix(layout->document->cover)) {
+        return;
+    }
+    if (layout->document->cover->is_full) {
         cs_weak_add_missed(layout);
     }
     for (int kind = 0; kind < CS_WEAK_KINDS; kind++) {
-        (is_full ? add_list : add_main_rows)(layout, (enum cs_weak_kind)kind);
+        add_list(layout, (enum cs_weak_kind)kind);
     }
+    add_all_changes(layout);
 }
 
 struct cs_document *cs_weak_document(const struct cs_weak_summary *summary)
@@ -277,8 +250,9 @@ struct cs_document *cs_weak_document(const struct cs_weak_summary *summary)
     const struct cs_weak_layout layout = cs_weak_layout_new(summary, NULL);
     bool is_short = layout.document->cover->is_short;
     add_summary(&layout);
-    cs_doc_part(layout.document,
-                is_short ? "" : cs_doc_fixed(layout.document, CS_T_FRONT_APPENDIX));
+    cs_doc_part(layout.document, !cs_has_appendix(layout.document->cover)
+                                     ? ""
+                                     : cs_doc_fixed(layout.document, CS_T_FRONT_APPENDIX));
     if (!is_short) {
         add_reasons(&layout);
     }
@@ -286,7 +260,6 @@ struct cs_document *cs_weak_document(const struct cs_weak_summary *summary)
     add_design(&layout);
     if (!is_short) {
         add_findings(&layout);
-        add_all_changes(&layout);
     }
     add_heat_map(&layout);
     cs_weak_add_method(&layout);

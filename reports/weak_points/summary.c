@@ -55,10 +55,10 @@ static size_t lines_of(const struct cs_weak_row *row)
 {
     size_t title = (cs_paper_columns(row->label) + TITLE_COLUMNS - 1) / TITLE_COLUMNS;
     size_t lines = 0;
-    for (size_t i = 0; i < row->n_lines; i++) {
-        size_t outage = (cs_paper_columns(row->lines[i].brief) + OUTAGE_COLUMNS - 1) /
+    for (size_t i = 0; i < row->n_merged; i++) {
+        size_t outage = (cs_paper_columns(row->merged[i].brief) + OUTAGE_COLUMNS - 1) /
                         OUTAGE_COLUMNS;
-        lines += !row->lines[i].is_named ? 0 : i == 0 && title > outage ? title : outage;
+        lines += i == 0 && title > outage ? title : outage;
     }
     return lines;
 }
@@ -283,7 +283,8 @@ static size_t most_changes(const struct cs_weak_summary *summary)
     return summary->n_flaws < CS_WEAK_MOST_CHANGES ? CS_WEAK_MOST_CHANGES : summary->n_flaws + 1;
 }
 
-/* Whether the row costs less than a hundredth of what the largest does. */
+/* Whether the row costs less than a hundredth of what the largest does, or has no rate while its
+ * remedy is an untested purchase. */
 static bool is_negligible(const struct cs_weak_summary *summary, const struct cs_weak_row *row)
 {
     const double least_share = 0.01;
@@ -292,6 +293,9 @@ static bool is_negligible(const struct cs_weak_summary *summary, const struct cs
     for (size_t i = 0; i < summary->points->n_findings; i++) {
         double downtime = summary->points->findings[i].downtime_per_year;
         largest = downtime > largest ? downtime : largest;
+    }
+    if (row->period == NULL && row->advice != NULL && row->advice->is_assessed) {
+        return !finding->missed && row->advice->purchases > 0;
     }
     return row->downtime != NULL && !finding->missed && !finding->defeats_domains &&
            finding->downtime_per_year < least_share * largest;
@@ -361,13 +365,18 @@ static void add_changes_in_turn(struct cs_weak_summary *summary, bool also_negli
     }
 }
 
-/* Flaws come first. Single failures are far more frequent than pairs, so they get all other places
- * but the last. */
+/* Flaws come first, then missed targets. Single failures are far more frequent than pairs, so they
+ * get all other places but the last. */
 static void select_changes(struct cs_weak_summary *summary)
 {
     const struct cs_weak_list *singles = &summary->lists[CS_WEAK_SINGLE];
     for (size_t i = 0; i < summary->n_flaws; i++) {
         add_change(summary, summary->changes[i].row);
+    }
+    for (size_t i = 0; i < singles->n_shown; i++) {
+        if (singles->shown[i]->finding->missed) {
+            add_change(summary, singles->shown[i]);
+        }
     }
     size_t most = most_changes(summary) - (summary->n_flaws == 0);
     for (size_t i = 0; i < singles->n_shown && summary->n_changes < most; i++) {
@@ -377,14 +386,18 @@ static void select_changes(struct cs_weak_summary *summary)
     }
     add_changes_in_turn(summary, false);
     add_changes_in_turn(summary, true);
-    bool were_tried = false, any_helps = false;
+    const struct cs_weak_row **rows = CS_NEW_ARRAY(summary->words.arena, const struct cs_weak_row *,
+                                                   summary->points->n_findings + 1);
+    size_t count = 0;
     for (size_t i = 0; i < summary->points->n_findings; i++) {
-        const struct cs_weak_row *row = &summary->rows[i];
-        were_tried = were_tried || (row->is_shown && row->finding->advice != NULL);
-        any_helps = any_helps || (row->is_shown && row->advice != NULL);
+        const struct cs_weak_row *row = rows[count] = &summary->rows[i];
+        count += row->is_shown && row->finding->advice != NULL && row->advice == NULL &&
+                 (row->finding->missed || summary->n_changes == 0);
     }
-    if (were_tried && !any_helps) {
-        summary->no_changes = fixed(summary, CS_T_WEAK_NO_CHANGES);
+    if (count > 0) {
+        summary->no_changes = CS_WEAK_SAY(
+            &summary->words, CS_T_WEAK_NO_CHANGES,
+            {"numbers", say_numbers(summary, rows, count, CS_T_WEAK_OTHER_ROWS)});
     }
 }
 
@@ -434,16 +447,13 @@ static const char *say_unstored(const struct cs_weak_words *words, const struct 
 
 const char *cs_weak_say_loss(const struct cs_weak_words *words, const struct cs_weak_loss *loss)
 {
-    if (loss->unstored != NULL || loss->most == 0) {
+    if (loss->unstored != NULL || !loss->is_missed) {
         return say_unstored(words, loss);
     }
-    return CS_WEAK_SAY(words,
-                       loss->most == CS_TIME_MAX ? CS_T_WEAK_LOSS_ALL
-                       : loss->is_missed         ? CS_T_WEAK_LOSS_MISSED
-                                                 : CS_T_WEAK_LOSS_MET,
-                       {"name", loss->name}, {"failure", loss->failure},
-                       {"span", cs_weak_span(words, loss->most)},
-                       {"limit", cs_weak_span(words, loss->limit < CS_MS ? 0 : loss->limit)});
+    return CS_WEAK_SAY(
+        words, loss->most == CS_TIME_MAX ? CS_T_WEAK_LOSS_ALL : CS_T_WEAK_LOSS_MISSED,
+        {"name", loss->name}, {"failure", loss->failure}, {"span", cs_weak_span(words, loss->most)},
+        {"limit", cs_weak_span(words, loss->limit < CS_MS ? 0 : loss->limit)});
 }
 
 static bool misses_loss(const struct cs_weak_finding *finding, const struct cs_weak_loss *loss)

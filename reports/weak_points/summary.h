@@ -56,8 +56,10 @@ struct cs_weak_row {
     const char *replay;         /* the whole command */
     const struct cs_advice *advice; /* the best recommendation; NULL: none */
     const struct cs_advice *alert;  /* of a latent failure, unless it is `advice`; else NULL */
-    bool is_flaw;                   /* `advice` undoes a peculiarity of the design */
-    bool is_shown;                  /* in the summary */
+    struct cs_weak_line *merged;    /* the named lines, as tables have them */
+    size_t n_merged;
+    bool is_flaw;  /* `advice` undoes a peculiarity of the design */
+    bool is_shown; /* in the summary */
 };
 
 /* Rows under one title. The summary has some of them. */

@@ -32,7 +32,7 @@ static void begin_table(const struct cs_weak_layout *layout, const char *caption
 static void add_line(const struct cs_weak_layout *layout, const struct cs_weak_row *row,
                      const struct cs_weak_line *line)
 {
-    bool is_first = line == row->lines;
+    bool is_first = line == row->merged;
     enum cs_fixed_text unknown = row->period == NULL ? CS_T_WEAK_NO_RATE : CS_T_WEAK_UNKNOWN;
     const char *const cells[COLUMNS] = {
         is_first ? row->number : "", is_first ? row->label : "",
@@ -51,10 +51,8 @@ static void add_line(const struct cs_weak_layout *layout, const struct cs_weak_r
 
 static void add_row(const struct cs_weak_layout *layout, const struct cs_weak_row *row)
 {
-    for (size_t i = 0; i < row->n_lines; i++) {
-        if (row->lines[i].is_named) {
-            add_line(layout, row, &row->lines[i]);
-        }
+    for (size_t i = 0; i < row->n_merged; i++) {
+        add_line(layout, row, &row->merged[i]);
     }
 }
 

@@ -76,8 +76,8 @@ void cs_weak_print_summary(struct cs_paper *paper, const struct cs_weak_report *
         cs_weak_add_first_rows(&layout);
         cs_doc_gap(layout.document);
     }
-    add_changes(&layout, summary->n_flaws, summary->n_changes);
     cs_weak_add_text(&layout, CS_INK_PLAIN, summary->no_changes);
+    add_changes(&layout, summary->n_flaws, summary->n_changes);
     cs_weak_add_text(&layout, CS_INK_DOUBT, report->points->operators);
     cs_doc_text(layout.document, CS_INK_FAINT, summary->basis);
     cs_weak_add_text(&layout, CS_INK_FAINT, summary->left_out_brief);

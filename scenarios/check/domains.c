@@ -53,7 +53,10 @@ static void check_nodes(struct cs_checking *c)
         bool is_host = design->infrastructure.domains[domain].type == CS_DOMAIN_HOST;
         cs_find(c, CS_K_DOMAIN_NODES_TOGETHER,
                 cs_place_of(cs_peer_item(c, cs_count_peers(design) - 1), "FaultDomain"),
-                "%s nodes are %s %s", cs_count_peers(design) == 2 ? "Both" : "All",
+                "%s nodes are %s%s %s", cs_count_peers(design) == 2 ? "Both" : "All",
+                cs_is_place_assumed(design, cs_peer_domain(design, 1), cs_peer_name(design, 1))
+                    ? "assumed to be "
+                    : "",
                 is_host ? "on host" : "in", name_of(c, domain));
     }
 }

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "scenarios/check/peers.h"
 #include "scenarios/reader/override.h"
 #include "study/advice/advice.h"
 #include "study/advice/finders.h"
@@ -138,6 +139,11 @@ static bool propose(const struct cs_evidence *e, const struct kind *kind, size_t
                              ? cs_checks[kind->check].severity != CS_SEVERITY_ADVICE
                              : kind->remedy == CS_R_WITNESS &&
                                    cs_review_has(e->review, CS_K_QUORUM_WITNESS);
+    if (kind->check == CS_K_DOMAIN_NODES_TOGETHER && cs_count_peers(e->scenario->design) > 1) {
+        const struct cs_design *design = e->scenario->design;
+        candidate->is_flaw = !cs_is_place_assumed(design, cs_peer_domain(design, 1),
+                                                  cs_peer_name(design, 1));
+    }
     if (kind->in_property != NULL) {
         return kind->in_property(e, (int)item, candidate);
     }

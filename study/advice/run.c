@@ -311,10 +311,9 @@ static void recommend(struct advisor *advisor, const struct cs_trial *trial, siz
                                           advice.drawback);
     }
     cs_advice_announce(advisor->arena, &trial->review, &advice);
-    /* The minutes saved of an outage that lasts are only those until the run ends. */
-    cs_advice_add_price(
-        advisor->arena, advisor->run->scenario->design, trial->candidate,
-        cs_served_is_down(service.served) ? CS_T_ADVICE_COST_ONLY : CS_T_ADVICE_COST, &advice);
+
+    cs_advice_add_price(advisor->arena, advisor->run->scenario->design, trial->candidate,
+                        CS_T_ADVICE_COST_ONLY, &advice);
     cs_advice_check_budget(advisor->arena, advisor->run->scenario->design, &advice);
     if (cs_design_changes(advisor->arena, changes).count > 0) {
         advice.side_effects = cs_side_effects_ask(tests, trial->scenario->design);

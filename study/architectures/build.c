@@ -71,10 +71,10 @@ struct cs_built_way cs_sketch_load(const struct cs_sketch *sketch)
     return built;
 }
 
-/* Whether the nodes beyond the second are a plan's, and serve only XProtect and SQL Server. */
-static bool has_optional_nodes(const struct cs_design *design)
+bool cs_has_optional_nodes(const struct cs_design *design)
 {
-    bool has = design->n_nodes > 2 && !design->wishes.is_owned;
+    bool has = design->n_nodes > 2 && !design->wishes.is_owned &&
+               cs_is_clustered(cs_way_of(design));
     for (int i = 0; has && i < design->n_groups; i++) {
         has = !cs_is_other_role(design, i);
     }
@@ -86,7 +86,7 @@ static bool has_optional_nodes(const struct cs_design *design)
 static bool keeps_cluster(const struct cs_design *design, enum cs_way_id way)
 {
     bool keeps = cs_is_clustered(cs_way_of(design)) && cs_is_clustered(way) &&
-                 design->n_nodes > 1 && !has_optional_nodes(design);
+                 design->n_nodes > 1 && !cs_has_optional_nodes(design);
     for (int i = 0; keeps && i < design->n_components; i++) {
         int resource = design->components[i].resource;
         keeps = resource == CS_NONE ||
@@ -157,14 +157,14 @@ static const char *list_servers(struct cs_arena *arena, const struct cs_design *
     return cs_text_keep(arena, &text);
 }
 
-struct cs_built_way cs_way_build(struct cs_arena *arena, const struct cs_source *source,
-                                 enum cs_way_id id)
+static struct cs_built_way build(struct cs_arena *arena, const struct cs_source *source,
+                                 enum cs_way_id id, bool keeps_nodes)
 {
     const struct cs_design *design = cs_source_design(arena, source, CS_NO_CHANGES, NULL);
     CS_ASSERT(design != NULL && cs_way_of(design) != CS_WAYS);
     struct cs_built_way built = {
         .way = {.type = &cs_way_types[id], .is_present = true}, .source = source, .design = design};
-    if (id == cs_way_of(design)) {
+    if (id == cs_way_of(design) && (keeps_nodes || !cs_has_optional_nodes(design))) {
         struct cs_text text = {0};
         cs_design_save(source, CS_NO_CHANGES, NULL, &text);
         built.way.design = cs_text_keep(arena, &text);
@@ -181,6 +181,18 @@ struct cs_built_way cs_way_build(struct cs_arena *arena, const struct cs_source 
     }
     built.way.servers = built.design == NULL ? NULL : list_servers(arena, built.design);
     return built;
+}
+
+struct cs_built_way cs_way_build(struct cs_arena *arena, const struct cs_source *source,
+                                 enum cs_way_id id)
+{
+    return build(arena, source, id, true);
+}
+
+struct cs_built_way cs_way_rebuild(struct cs_arena *arena, const struct cs_source *source,
+                                   enum cs_way_id id)
+{
+    return build(arena, source, id, false);
 }
 
 struct cs_changes cs_optional_parts(struct cs_arena *arena, const struct cs_design *design)

@@ -24,6 +24,13 @@ struct cs_built_way {
 struct cs_built_way cs_way_build(struct cs_arena *arena, const struct cs_source *source,
                                  enum cs_way_id id);
 
+/* Whether the nodes beyond the second are a plan's, and serve only XProtect and SQL Server. */
+bool cs_has_optional_nodes(const struct cs_design *design);
+
+/* As cs_way_build, but the present architecture loses its optional nodes, as the others do. */
+struct cs_built_way cs_way_rebuild(struct cs_arena *arena, const struct cs_source *source,
+                                   enum cs_way_id id);
+
 /* Whether any architecture of the source's design has the property, duration or failure of this
  * name, and uses it. */
 bool cs_any_way_uses(struct cs_arena *arena, const struct cs_source *source, const char *name);

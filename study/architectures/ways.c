@@ -248,8 +248,8 @@ static const struct cs_source *lean_source(const struct finding *f)
 static struct cs_built_way build(const struct finding *f, enum cs_way_id id, bool is_present)
 {
     const struct cs_search *own = f->ways->own;
-    struct cs_built_way it = cs_way_build(f->arena, is_present ? own->upgrades->source : f->source,
-                                          id);
+    struct cs_built_way it = is_present ? cs_way_build(f->arena, own->upgrades->source, id)
+                                        : cs_way_rebuild(f->arena, f->source, id);
     it.way.is_present = is_present;
     if (!it.way.is_present && it.way.misfit == NULL) {
         cs_way_change(f->arena, &it,
@@ -301,13 +301,16 @@ static struct cs_found_way *cheapest_left(const struct finding *f, const bool *i
 }
 
 /* The present architecture without the plan's optional parts takes the place of the present way if
- * it meets as much for less, or if those parts are forbidden. False when the user interrupted it.
+ * it meets more, or as much for less, or if those parts are forbidden. False when the user
+ * interrupted it.
  */
 static bool try_lean(struct finding *f)
 {
     struct cs_found_way *present = f->ways->present;
     const struct cs_way *way = &present->built.way;
-    if (f->source == f->ways->own->upgrades->source) {
+    const bool has_fewer_nodes = cs_has_optional_nodes(f->ways->own->design) &&
+                                 cs_has_deciding_goal(f->goals);
+    if (f->source == f->ways->own->upgrades->source && !has_fewer_nodes) {
         return true;
     }
     struct cs_found_way lean = {.built = build(f, way->type->way, false)};
@@ -315,11 +318,18 @@ static bool try_lean(struct finding *f)
     if (lean.built.way.misfit == NULL && !search_in(f, &lean)) {
         return false;
     }
-    if (lean.evaluation != NULL &&
-        (way->is_forbidden || (cs_score_of(f->goals, lean.built.way.standings).faults <=
-                                   cs_score_of(f->goals, way->standings).faults &&
-                               cs_prices_compare(&lean.built.way.estimate, &way->estimate) < 0))) {
-        lean.built.way.notes = cs_advice_language()->texts[CS_T_WAYS_LEAN];
+    if (lean.evaluation == NULL) {
+        return true;
+    }
+    const int gain = cs_score_of(f->goals, way->standings).faults -
+                     cs_score_of(f->goals, lean.built.way.standings).faults;
+    if (way->is_forbidden || gain > 0 ||
+        (gain == 0 && cs_prices_compare(&lean.built.way.estimate, &way->estimate) < 0)) {
+        const char *note =
+            cs_advice_language()->texts[has_fewer_nodes ? CS_T_WAYS_REBUILT : CS_T_WAYS_LEAN];
+        lean.built.way.notes = lean.built.way.notes == NULL
+                                   ? note
+                                   : cs_arena_printf(f->arena, "%s %s", note, lean.built.way.notes);
         lean.built.way.is_present = f->wants_all;
         lean.base = present->base; /* the budget is on top of that */
         *(f->wants_all ? present : &f->ways->found[f->ways->count++]) = lean;

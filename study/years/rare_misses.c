@@ -92,8 +92,8 @@ static void explain(const struct cs_weak_search *search, const struct cs_class_m
     }
 }
 
-bool cs_rare_misses_explain(const struct cs_source *source, const struct cs_years *years,
-                            struct cs_sizing *sizing)
+bool cs_rare_misses_explain(const struct cs_source *source, const struct cs_scenario *simulated,
+                            const struct cs_workers *workers, struct cs_sizing *sizing)
 {
     size_t count = sizing->n_services + sizing->n_pools;
     unsigned types = 0;
@@ -101,7 +101,7 @@ bool cs_rare_misses_explain(const struct cs_source *source, const struct cs_year
         const struct cs_sizing_service *service = &sizing->services[i];
         unsigned limits = rarely_exceeded(sizing, service);
         if (limits != 0) {
-            types |= types_of(cs_target_of(years->scenario->design, member_of(sizing, service, 0)),
+            types |= types_of(cs_target_of(simulated->design, member_of(sizing, service, 0)),
                               limits);
         }
     }
@@ -111,10 +111,9 @@ bool cs_rare_misses_explain(const struct cs_source *source, const struct cs_year
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
     const struct cs_scenario *loaded = cs_source_scenario(arena, source, CS_NO_CHANGES, NULL);
     CS_ASSERT(loaded != NULL);
-    struct cs_scenario scenario = *loaded;
-    scenario.seed = years->scenario->seed;
-    const struct cs_weak_search *search = cs_weak_search_some(arena, &scenario,
-                                                              &years->plan->workers, types);
+    struct cs_scenario scenario = *cs_targets_take_over(arena, loaded, simulated->design);
+    scenario.seed = simulated->seed;
+    const struct cs_weak_search *search = cs_weak_search_some(arena, &scenario, workers, types);
     const struct cs_class_member *classes = cs_classes_of(arena, scenario.design);
     for (size_t i = 0; search != NULL && i < count; i++) {
         struct cs_sizing_service *service = &sizing->services[i];

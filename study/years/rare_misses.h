@@ -7,9 +7,10 @@
 #include "study/years/years.h"
 
 /* Simulates the single failures for each outage limit that the campaign rarely exceeds. In
- * `sizing`, the result of `years`, it sets `met_alone`, and the frequency that `weak-points` has.
- * False when the user interrupted it. */
+ * `sizing`, the result of `simulated`, it sets `met_alone`, and the frequency that `weak-points`
+ * has. False when the user interrupted it. */
 CS_MUST_USE bool cs_rare_misses_explain(const struct cs_source *source,
-                                        const struct cs_years *years, struct cs_sizing *sizing);
+                                        const struct cs_scenario *simulated,
+                                        const struct cs_workers *workers, struct cs_sizing *sizing);
 
 #endif

@@ -22,6 +22,23 @@ static bool is_left_out(const char *path, const char *key)
     return is;
 }
 
+/* "N1, N2"; NULL if the list is long, or an element has no name. */
+static const char *names_in(struct cs_arena *arena, const cJSON *list)
+{
+    enum { LONGEST = 50 }; /* bytes */
+    const char *names = NULL;
+    for (const cJSON *it = list->child; it != NULL; it = it->next) {
+        const cJSON *own = cJSON_IsObject(it) ? cs_json_member(it, "Name") : it;
+        const char *name = cJSON_GetStringValue(own != NULL ? own : cs_json_member(it, "Node"));
+        if (name == NULL || strlen(name) + (names == NULL ? 0 : strlen(names)) > LONGEST) {
+            return NULL;
+        }
+        names = cs_arena_printf(arena, "%s%s%s", names == NULL ? "" : names,
+                                names == NULL ? "" : ", ", name);
+    }
+    return names;
+}
+
 static struct cs_sizing_setting_value value_of(struct cs_arena *arena, const cJSON *item)
 {
     if (item == NULL || cJSON_IsObject(item)) {
@@ -30,6 +47,7 @@ static struct cs_sizing_setting_value value_of(struct cs_arena *arena, const cJS
     }
     if (cJSON_IsArray(item)) {
         return (struct cs_sizing_setting_value){.form = CS_SETTING_LIST,
+                                                .text = names_in(arena, item),
                                                 .count = (size_t)cJSON_GetArraySize(item)};
     }
     const char *text = cJSON_IsString(item)   ? cs_arena_printf(arena, "%s", item->valuestring)

@@ -353,7 +353,7 @@ Test(advice, names_the_remedy_for_a_cause_that_no_setting_removes)
         {"xp-certificate-expires", "Renew the Identity Provider's certificate"},
         {"xp-upgrade-not-stopped", "Take the role offline before you uninstall"},
         {"xp-upgrade-no-backup", "Back up database Surveillance"},
-        {"xp-standalone-power-loss", "Add a second node"},
+        {"xp-standalone-power-loss", "Add a second server"},
         {"xp-external-sql", "Run SQL Server as a failover cluster instance"},
         {"node-then-quorum-disk", "Add a third node"},
         {"duplicate-address", "Reserve the address of Milestone IP Address"},
@@ -481,19 +481,18 @@ Test(advice, a_long_run_has_fewer_candidates)
 }
 
 /* Prices are the design's, in any currency; nothing is said without one. */
-Test(advice, has_the_cost_of_a_saved_minute_if_the_design_says_what_a_change_costs)
+Test(advice, has_the_price_if_the_design_says_what_a_change_costs)
 {
 #define CRASHES                                                                                    \
     "@ run " LIBRARY "designs/two-node.json --runs 5 --report r.md "                               \
     "--fault 'FailNetwork iSCSI' --fault 'RepairNetwork iSCSI after 20m' "
-    struct outcome *outcome = shell(
-        CRASHES "--set 'Costs={\"Networks\":\"EUR 1,200\"}' >t; "
-                "grep -o 'Costs EUR 1,200: EUR [0-9.]* per minute saved[.]' r.md | uniq; " CRASHES
-                "--set 'Costs.Networks=80,50 CHF' >t; "
-                "grep -o 'Costs 80,50 CHF: [0-9.]* CHF per minute saved[.]' r.md | uniq; " CRASHES
-                ">t; grep -c 'per minute saved' r.md");
-    cr_expect_str_eq(outcome->out, "Costs EUR 1,200: EUR 19.35 per minute saved.\n"
-                                   "Costs 80,50 CHF: 1.29 CHF per minute saved.\n0\n");
+    struct outcome *outcome = shell(CRASHES "--set 'Costs={\"Networks\":\"EUR 1,200\"}' >t; "
+                                            "grep -o 'Costs EUR 1,200[.]' r.md | uniq; " CRASHES
+                                            "--set 'Costs.Networks=80,50 CHF' >t; "
+                                            "grep -o 'Costs 80,50 CHF[.]' r.md | uniq; " CRASHES
+                                            ">t; grep -c 'Costs ' r.md");
+    cr_expect_str_eq(outcome->out, "Costs EUR 1,200.\n"
+                                   "Costs 80,50 CHF.\n0\n");
     free(outcome);
     outcome = shell(CRASHES "--set 'Costs={\"RestartThreshol\":1,\"Networks\":\"dear\"}' 2>&1");
     cr_expect_eq(outcome->status, 2);

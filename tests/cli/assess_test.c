@@ -136,7 +136,7 @@ Test(assess, progress_counts_and_each_type_of_failure_has_a_verdict)
         "(.summary.targets[0].types[] | select(.label == \"Site\").after)' a",
         0,
         "1\nout of reach\nstandby:1\nmissed\nmissed\nmet\nmissed\n"
-        "Missed: until repair, once in 20 years per server\n");
+        "Missed: until repair, once in 20 years on the worst server\n");
     expect("jq -r '.summary | .headline, .steps[0].reason' a | grep -c -e 'With 1 change, it is "
            "met except "
            "after a .*site failure' -e 'recording after a server failure: 1 min .* (before: until "
@@ -269,8 +269,8 @@ Test(assess, remedies_that_were_not_tried_are_named)
     expect("@ init design s.json --template xprotect --nodes SERVER >o; @ assess s.json --years 10 "
            "--jobs 1 --forbid architecture "
            "--target 'Log in=node 1m' --json | jq -r '.summary.notTried' | "
-           "grep -o -e 'Add a second node' -e 'transaction logs' | xargs echo named:",
-           0, "named: Add a second node\n");
+           "grep -o -e 'Add a second server' -e 'transaction logs' | xargs echo named:",
+           0, "named: Add a second server\n");
 }
 
 Test(assess, the_search_has_the_settings_that_weak_points_suggests)

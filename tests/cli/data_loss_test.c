@@ -84,7 +84,7 @@ Test(data_loss, weak_points_judges_it)
 {
 #define WEAK "@ weak-points d.json --single-only --jobs 1 --width 200 --require-targets"
     expect(DESIGN("", ON("S")) WEAK, 1, "SQL Server can lose all data");
-    expect(DESIGN("", ".") WEAK, 0, "no single failure loses more than 15 min");
+    expect(DESIGN("", ".") WEAK, 0, "loses at most 15 min of data after a single");
 }
 
 Test(data_loss, weak_points_names_the_rows_that_lose_footage)
@@ -105,6 +105,7 @@ Test(data_loss, no_advice_promises_a_target_that_it_meets_only_by_luck)
            "Add another failover recording server. A target stays missed.");
     expect("@ campaign d.json --years 200 --report r.md >o; grep -A1 'Add another failover' r.md",
            0, "The target is still missed.");
+    expect("cat o", 0, "what it costs: clustersim assess");
 }
 
 Test(data_loss, a_met_target_says_what_it_assumes_about_the_backups)

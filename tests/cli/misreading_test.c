@@ -114,7 +114,7 @@ Test(misreading, a_target_for_video_says_that_it_ignores_single_servers)
 Test(misreading, the_loss_of_the_control_room_still_gets_advice_for_recording)
 {
     expect(TWO_SITES "@ weak-points d.json --single-only --jobs 1 --report r.md " FIND
-                     "'^| Add a pool[^|]*| 1,' | wc -l",
+                     "'Add a pool.*(no. 1,' | wc -l",
            "1\n");
 }
 
@@ -180,4 +180,61 @@ Test(misreading, an_assessment_names_the_cameras_network_only_if_it_decides)
                 "@ assess d.json --years 500 --target Recording=$share% --report r.md " FIND
                 "'On network Public' | wc -l; done",
            "1\n0\n");
+}
+
+#define LONG_REPAIR "--fault FailStorage --fault 'RepairStorage after 3h' "
+
+Test(misreading, what_other_runs_interrupt_is_not_called_unaffected)
+{
+    expect(INIT ">o; @ run d.json --runs 10 --width 900 " LONG_REPAIR
+                "| grep -o -e 'Not affected.*' -e 'other runs: Live and playback'",
+           "other runs: Live and playback\nNot affected: Recording\n");
+}
+
+Test(misreading, futile_retries_count_as_waiting_for_the_repair)
+{
+    expect(INIT ">o; " RUN LONG_REPAIR FIND "'3:00:00 set by the test' | uniq | wc -l", "1\n");
+}
+
+Test(misreading, a_met_limit_for_data_keeps_its_type_of_failure)
+{
+    expect(INIT "--recovery-site --target 'Configuration=data loss 5m after a site failure' "
+                "--target 'Log in=site 15m' >o; @ weak-points d.json --single-only --width 900 | "
+                "grep -o -e '5 s of data after a site failure' -e 'tried helps with no. 1'",
+           "5 s of data after a site failure\ntried helps with no. 1\n");
+}
+
+Test(misreading, failures_that_lose_no_data_meet_a_limit_for_their_type)
+{
+    expect(INIT "--sql availability-group "
+                "--target 'Configuration=data loss 0s after a server failure' >o; "
+                "@ campaign d.json --years 100 --require-targets >o; echo $?",
+           "0\n");
+}
+
+Test(misreading, a_rare_overlap_neither_leads_a_campaign_nor_levels_a_comparison)
+{
+    expect(INIT "--sql availability-group --target 'Log in=99%;Log in=server 5m' >o; "
+                "@ init design e.json --nodes N1 --target 'Log in=99%;Log in=server 5m' >o; "
+                "{ @ campaign d.json --years 3000 --width 900; "
+                "@ compare e.json d.json --years 3000 --width 900; } | "
+                "grep -o -e '^Log-in meets' -e 'but only when' -e 'Unless failures overlap, B'",
+           "Log-in meets\nbut only when\nUnless failures overlap, B\n");
+}
+
+Test(misreading, a_guessed_place_is_neither_a_fact_nor_a_flaw)
+{
+    expect("printf 'Recorder,Room\\nR1,Hall\\nR2,Shed\\n' >t.csv; "
+           "@ init design d.json --template failover-pair --recorders t.csv >o 2>&1; "
+           "{ @ check d.json --width 900; @ weak-points d.json --single-only; } | "
+           "grep -o -e 'nodes are assumed to be in Hall' -e 'Correct first' | uniq",
+           "nodes are assumed to be in Hall\n");
+}
+
+Test(misreading, a_recovery_site_does_not_burden_its_own_architecture)
+{
+    expect(INIT "--recovery-site --target 'Log in=site 15m' >o; "
+                "@ compare d.json --architectures --years 50 --json | jq -r '.architectures.ways[]"
+                " | select(.id == \"availability-group\") | .targets[0].result'",
+           "met\n");
 }

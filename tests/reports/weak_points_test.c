@@ -413,14 +413,12 @@ Test(weak_report, only_the_full_report_has_every_pair_and_the_replays)
     points.findings = many;
     points.n_findings = CS_LEN(many);
     const char *plain = file("a.md");
-    has(plain, "\n| 16 | ");
-    lacks(plain, "\n| 17 | ");
-    has(plain, "## Single failures (");
-    has(plain, "## Pairs of failures (the 10 largest of ");
+    lacks(plain, "\n| 16 | ");
+    has(plain, "The full version of this report lists");
     lacks(plain, "--fault");
     cover.is_full = true;
     has(file("a.md"), "--fault");
-    lacks(file("a.md"), "largest of ");
+    has(file("a.md"), "## Pairs of failures (20 ");
 }
 
 Test(weak_report, a_short_report_has_the_summary_and_the_heat_map_but_no_lists)

@@ -292,7 +292,7 @@ Test(upgrades, say_which_prices_are_not_used_and_which_remedies_are_not_tried)
     const struct cs_upgrades all = find(
         "virtual-server", "Costs={storage-path:EUR 9,link:EUR 1}",
         (struct cs_upgrade_wishes){.prices = prices, .n_prices = 2, .budget = "0"});
-    cr_expect_not_null(strstr(all.unused_prices, "are not used: link, storage-path."), "%s",
+    cr_expect_not_null(strstr(all.unused_prices, "uses: link, storage-path."), "%s",
                        all.unused_prices);
     cr_assert_eq(all.n_not_tried, 1);
     cr_expect_str_eq(all.not_tried[0].id, "cluster");

@@ -129,6 +129,12 @@ const char *cs_say_way_reason(const struct cs_document *words, const struct cs_a
                        CS_SAID(words, CS_T_WAYS_LACKS_PRICE, {"name", name},
                                {"list", add_unpriced(words, NULL, all->unpriced)}));
     }
+    if (choice->is_present && all->as_designed != NULL &&
+        !cs_same_text(choice->edition, all->as_designed->edition)) {
+        text = cs_join(words, text, " ",
+                       CS_SAID(words, CS_T_WAYS_OTHER_EDITION, {"name", choice->edition},
+                               {"other", all->as_designed->edition}));
+    }
     if (all->ceiling.cents > 0 && all->ceiling.cents > all->budget->cents) {
         text = cs_join(words, text, " ",
                        CS_SAID(words, CS_T_WAYS_CEILING, {"budget", all->budget->text},

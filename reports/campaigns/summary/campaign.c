@@ -158,7 +158,7 @@ const struct cs_campaign_summary *cs_summarize_campaign(const struct cs_document
     }
     cs_tell_missed(&draft, &sizing->missed, sizing->years, CS_T_SIZE_MISSED_DOWNTIME);
     cs_tell_warnings(&draft, &sizing, NULL, 1);
-    cs_tell_operators(&draft, &sizing, 1);
+    cs_tell_operators(&draft, &sizing, 1, false);
     summary->warnings = cs_paragraphs_of(&draft);
     summary->basis = cs_say_basis(words, &sizing, 1);
     return summary;

@@ -114,22 +114,35 @@ static void tell_causes(struct cs_document *document, const struct cs_campaign_s
     }
 }
 
-/* The first ones; the appendix has all. */
-static void tell_advice(struct cs_document *document, const struct cs_sizing *sizing,
-                        const struct cs_advice_list *advice)
+/* Missed targets, and those of them that only overlapping failures miss. */
+struct misses {
+    size_t count, by_overlaps;
+};
+
+static struct misses count_misses(const struct cs_sizing *sizing)
 {
-    size_t missed = 0;
+    struct misses misses = {0};
     for (size_t i = 0; i < sizing->n_services; i++) {
         for (enum cs_sizing_target_kind kind = 0; kind < CS_SIZING_TARGET_KINDS; kind++) {
-            missed += cs_target_standing(&sizing->services[i], kind) == CS_STANDING_MISSED;
+            misses.count += cs_target_standing(&sizing->services[i], kind) == CS_STANDING_MISSED;
+            misses.by_overlaps += cs_is_missed_by_overlaps(&sizing->services[i], kind);
         }
     }
+    return misses;
+}
+
+/* The first ones; the appendix has all. */
+static void tell_advice(struct cs_document *document, struct misses misses,
+                        const struct cs_advice_list *advice)
+{
     cs_summary_section(document, "advice", cs_doc_fixed(document, CS_T_ADVICE),
                        cs_doc_fixed(document, CS_T_FRONT_ADVICE_NOTE));
     cs_doc_recommendations(document);
     for (size_t i = 0; i < advice->count && i < CS_MOST_RECOMMENDATIONS; i++) {
         cs_doc_add(document, advice->list[i].title, CS_INK_BOLD, 0);
-        cs_tell_cell(document, cs_doc_advice_effect(document, &advice->list[i], missed));
+        const bool names_targets = misses.count > misses.by_overlaps || advice->list[i].fixes > 0;
+        cs_tell_cell(document, cs_doc_advice_effect(document, &advice->list[i],
+                                                    names_targets ? misses.count : 0));
         cs_doc_add(document, advice->list[i].drawback, CS_INK_FAINT, 0);
     }
 }
@@ -145,8 +158,11 @@ void cs_tell_campaign_summary(struct cs_document *document,
     cs_doc_section(document, "uncertainty", CS_T_FRONT_UNCERTAINTY);
     cs_tell_optional(document, CS_INK_PLAIN, summary->doubt.paragraph);
     cs_tell_optional(document, CS_INK_PLAIN, summary->statistics);
+    const struct misses misses = count_misses(summary->sizing);
     if (advice != NULL && advice->count > 0) {
-        tell_advice(document, summary->sizing, advice);
+        tell_advice(document, misses, advice);
+    } else if (document->is_screen && misses.count > misses.by_overlaps) {
+        cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_FRONT_ASK_ASSESS));
     }
     cs_doc_text(document, CS_INK_FAINT, summary->basis);
 }

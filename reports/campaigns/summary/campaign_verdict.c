@@ -12,6 +12,7 @@ struct target {
 
 struct score {
     size_t total, of[CS_STANDING_MISSED + 1];
+    size_t by_overlaps;  /* of those that are missed */
     struct target first; /* the headline's; without targets only its service is set */
 };
 
@@ -30,6 +31,13 @@ static double misses_of(const struct target *target)
     return cs_exceeded(target->service, target->kind) * cs_count_machines(target->service);
 }
 
+/* A limit that only overlapping failures exceed leads no sooner than one that is met. */
+static enum cs_sizing_standing weight_of(const struct target *target)
+{
+    return cs_is_missed_by_overlaps(target->service, target->kind) ? CS_STANDING_MET
+                                                                   : target->standing;
+}
+
 /* The worse verdict; then the availability; of missed limits, the one that is missed more often;
  * the more important service if it is missed, else the one that the campaign is about. */
 static bool stands_before(const struct cs_sizing *sizing, const struct target *one,
@@ -37,8 +45,8 @@ static bool stands_before(const struct cs_sizing *sizing, const struct target *o
 {
     const struct cs_sizing_service *own = cs_sizing_headline(sizing);
     enum cs_service_class importance = cs_sizing_importance_of(one->service);
-    if (one->standing != other->standing) {
-        return one->standing > other->standing;
+    if (weight_of(one) != weight_of(other)) {
+        return weight_of(one) > weight_of(other);
     }
     if (one->standing == CS_STANDING_MISSED && one->kind != CS_SIZING_AVAILABILITY &&
         other->kind != CS_SIZING_AVAILABILITY && misses_of(one) != misses_of(other)) {
@@ -70,6 +78,7 @@ static struct score find_score(const struct cs_sizing *sizing)
         if (target.standing != CS_STANDING_NONE) {
             score.total++;
             score.of[target.standing]++;
+            score.by_overlaps += cs_is_missed_by_overlaps(target.service, target.kind);
             bool may_lead = !sizing->is_asked || target.standing == CS_STANDING_MISSED ||
                             target.service == cs_sizing_headline(sizing);
             score.first = may_lead && stands_before(sizing, &target, &score.first) ? target
@@ -91,10 +100,12 @@ static const char *say_score(const struct cs_document *words, const struct score
                               : open == score->total ? CS_T_FRONT_ALL_OPEN
                               : open > 0             ? CS_T_FRONT_SOME_OPEN
                                                      : CS_T_FRONT_ALL_MET;
-    return score->total == 0
-               ? ""
-               : CS_SAID(words, text, {"total", cs_say_whole(words->arena, score->total)},
-                         {"count", cs_say_whole(words->arena, missed > 0 ? missed : open)});
+    const char *said = CS_SAID(words, text, {"total", cs_say_whole(words->arena, score->total)},
+                               {"count", cs_say_whole(words->arena, missed > 0 ? missed : open)});
+    return score->total == 0 ? ""
+           : missed > 0 && missed == score->by_overlaps
+               ? CS_SAID(words, CS_T_FRONT_BY_OVERLAPS, {"text", said})
+               : said;
 }
 
 /* ---- The headline ---- */
@@ -207,9 +218,7 @@ static const char *say_condition(const struct cs_document *words, const struct s
 {
     const struct cs_sizing_service *service = score->first.service;
     if (cs_result_of_target(service, score->first.kind) != CS_TARGET_UNCERTAIN) {
-        return score->of[CS_STANDING_MET_UNCERTAIN] > 0
-                   ? cs_doc_fixed(words, CS_T_FRONT_OTHERS_IF_RATES)
-                   : NULL;
+        return NULL;
     }
     return CS_SAID(words, CS_T_FRONT_MET_IN,
                    {"cases", cs_say_cases(words, service->target.chance)});

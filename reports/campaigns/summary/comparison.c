@@ -14,19 +14,18 @@ enum { MOST_DESIGNS = 6 };
 /* Whether one design meets a target of the service, and another misses it. */
 static bool differ_in_target(const struct cs_sizing_comparison *comparison, const char *subject)
 {
-    for (int kind = 0; kind < CS_SIZING_TARGET_KINDS; kind++) {
-        bool met = false, missed = false;
-        for (size_t i = 0; i < comparison->n_designs; i++) {
-            enum cs_sizing_standing standing = cs_target_standing(
-                cs_sizing_find(comparison->designs[i], subject), (enum cs_sizing_target_kind)kind);
-            met = met || cs_is_met(standing);
-            missed = missed || standing == CS_STANDING_MISSED;
-        }
-        if (met && missed) {
-            return true;
+    const size_t count = comparison->n_designs;
+    bool differ = false;
+    for (size_t i = 0; !differ && i < count * count; i++) {
+        const struct cs_sizing_service *own = cs_sizing_find(comparison->designs[i / count],
+                                                             subject);
+        const struct cs_sizing_service *rival = cs_sizing_find(comparison->designs[i % count],
+                                                               subject);
+        for (enum cs_sizing_target_kind kind = 0; kind < CS_SIZING_TARGET_KINDS; kind++) {
+            differ |= cs_wins_target(own, rival, kind);
         }
     }
-    return false;
+    return differ;
 }
 
 /* A target that only some designs meet comes first. Else, if no design changes the service that was
@@ -252,7 +251,7 @@ static struct cs_paragraphs find_warnings(const struct cs_document *words,
     cs_tell_missed(&draft, &comparison->missed, comparison->designs[0]->years,
                    count == 2 ? CS_T_SIZE_MISSED_CHANGE : CS_T_SIZE_MISSED_CHANGES);
     cs_tell_warnings(&draft, comparison->designs, titles, count);
-    cs_tell_operators(&draft, comparison->designs, count);
+    cs_tell_operators(&draft, comparison->designs, count, true);
     if (pair != NULL) {
         tell_new_risks(&draft, pair);
     }

@@ -26,8 +26,7 @@ static bool wins_target(const struct cs_sizing_comparison *comparison, size_t on
         const struct cs_sizing_service *own = cs_sizing_find(comparison->designs[one], subject);
         const struct cs_sizing_service *rival = cs_sizing_find(comparison->designs[other], subject);
         for (enum cs_sizing_target_kind kind = 0; kind < CS_SIZING_TARGET_KINDS; kind++) {
-            wins |= cs_is_met(cs_target_standing(own, kind)) &&
-                    cs_target_standing(rival, kind) == CS_STANDING_MISSED;
+            wins |= cs_wins_target(own, rival, kind);
         }
     }
     return wins;
@@ -62,8 +61,11 @@ static const char *say_target_won(const struct cs_document *words,
 {
     for (size_t i = 0; i < summary->targets.count; i++) {
         const struct cs_target_row *row = &summary->targets.list[i];
-        if (cs_is_met(row->standings[side]) && row->standings[!side] == CS_STANDING_MISSED) {
-            return CS_SAID(words, CS_T_FRONT_TARGET_WON, {"letter", summary->pair.letters[side]},
+        if (cs_wins_target(row->services[side], row->services[!side], row->kind)) {
+            return CS_SAID(words,
+                           cs_is_met(row->standings[side]) ? CS_T_FRONT_TARGET_WON
+                                                           : CS_T_FRONT_TARGET_WON_ALONE,
+                           {"letter", summary->pair.letters[side]},
                            {"other", summary->pair.letters[!side]}, {"name", row->name},
                            {"target", row->target});
         }

@@ -119,7 +119,7 @@ static const char *say_nodes(const struct cs_document *words, const struct cs_si
 static const char *say_setting(const struct cs_document *words,
                                const struct cs_sizing_setting_value *value)
 {
-    return value->form == CS_SETTING_TEXT ? value->text
+    return value->text != NULL ? value->text
            : value->form == CS_SETTING_LIST
                ? CS_SAID(words, CS_T_SIZE_ENTRIES,
                          {"count", cs_say_whole(words->arena, value->count)})

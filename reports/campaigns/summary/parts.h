@@ -63,7 +63,7 @@ const char *cs_say_takeover_failure(const struct cs_document *words,
 
 /* What the first design that doesn't place its operators assumes about them; else nothing. */
 void cs_tell_operators(struct cs_document *draft, const struct cs_sizing *const *sizings,
-                       size_t count);
+                       size_t count, bool has_letters);
 
 /* Whether planned maintenance was simulated in any of them. */
 bool cs_has_planned(const struct cs_sizing *const *sizings, size_t count);

@@ -359,7 +359,7 @@ const struct cs_sweep_summary *cs_summarize_sweep(const struct cs_document *word
         tell_unknown(&gaps, sweep);
         tell_missed(&gaps, sweep);
         cs_tell_warnings(&warnings, sizings, settings, sweep->n_steps);
-        cs_tell_operators(&warnings, sizings, sweep->n_steps);
+        cs_tell_operators(&warnings, sizings, sweep->n_steps, false);
         select_steps(words, headline->subject, summary);
         summary->name = cs_service_label(words, headline->subject);
         add_others(&verdict, summary);

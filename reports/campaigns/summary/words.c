@@ -194,14 +194,19 @@ const char *cs_say_takeover_failure(const struct cs_document *words, const struc
 }
 
 void cs_tell_operators(struct cs_document *draft, const struct cs_sizing *const *sizings,
-                       size_t count)
+                       size_t count, bool has_letters)
 {
-    const char *forced = NULL;
-    for (size_t i = 0; forced == NULL && i < count; i++) {
-        forced = cs_say_forced(draft, sizings[i]);
+    const char *forced = NULL, *letters = NULL;
+    bool is_common = true;
+    for (size_t i = 0; i < count; i++) {
+        const char *own = cs_say_forced(draft, sizings[i]);
+        forced = forced == NULL ? own : forced;
+        letters = cs_join(draft, letters, ", ",
+                          own == NULL || !has_letters ? NULL : cs_design_letter(draft->arena, i));
+        is_common &= own != NULL;
     }
     if (forced != NULL) {
-        cs_doc_text(draft, CS_INK_PLAIN, forced);
+        cs_doc_text(draft, CS_INK_PLAIN, cs_join(draft, is_common ? NULL : letters, ": ", forced));
     }
     for (size_t i = 0; i < count; i++) {
         if (sizings[i]->operators != NULL) {

@@ -92,8 +92,8 @@ static bool has_gauge(const struct cs_words *cell)
     return cell->gauge != NULL && !has_bar(cell);
 }
 
-/* A verdict has its shape where it stands for itself: at either end of a row, or before a verdict
- * that ends it. */
+/* A verdict has its shape where it stands for itself: at either end of a row, or before verdicts
+ * that end it. */
 static enum cs_word_style style_of(const struct table *table, size_t place)
 {
     const struct cs_words *cell = &table->block->words[place];
@@ -107,8 +107,10 @@ static enum cs_word_style style_of(const struct table *table, size_t place)
     if (is_number(table, column) && cell->gauge == NULL) {
         return CS_STYLE_CELL_NUMBER;
     }
-    bool is_own = column == 0 || column + 1 == table->columns ||
-                  (column + 2 == table->columns && is_verdict(cell + 1));
+    bool is_own = true;
+    for (size_t i = 1; column > 0 && column + i < table->columns; i++) {
+        is_own = is_own && is_verdict(cell + i);
+    }
     if (has_titles(table) && is_own && is_verdict(cell)) {
         return cell->ink == CS_INK_GOOD  ? CS_STYLE_CELL_MET
                : cell->ink == CS_INK_BAD ? CS_STYLE_CELL_MISSED

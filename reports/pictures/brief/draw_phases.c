@@ -107,8 +107,9 @@ static void make_axis(struct timeline *timeline)
 
 /* ---- Drawing ---- */
 
-/* `next` is where the next bar of the row begins, or the picture ends. */
-static void draw_bar(const struct timeline *timeline, const struct row *row,
+/* `next` is where the next bar of the row begins, or the picture ends. Returns whether the label
+ * had room. */
+static bool draw_bar(const struct timeline *timeline, const struct row *row,
                      const struct cs_outage *outage, int y, int next)
 {
     enum { STEP = 42, LEAST = 12 };
@@ -139,6 +140,7 @@ static void draw_bar(const struct timeline *timeline, const struct row *row,
         cs_brief_text(brief, misses || row->loss != NULL ? "b-missed" : "b-ink", &lengths,
                       CS_BRIEF_START, to + GAP, y + 75, text, NULL);
     }
+    return to + GAP + width <= next;
 }
 
 /* Returns where its name ends. */
@@ -146,6 +148,7 @@ static int draw_row(const struct timeline *timeline, const struct row *row, int 
 {
     const struct cs_served *served = row->served;
     const struct cs_brief_paragraph name = {.class = "b-ink", .font = &names, .text = row->name};
+    cs_time unlabelled = 0; /* the label of a shorter bar behind it would seem to be its own */
     for (size_t i = 0; i < served->n_outages; i++) {
         const struct cs_outage *outage = &served->outages[i];
         if (!cs_brief_axis_has(&timeline->axis, outage->from)) {
@@ -158,7 +161,9 @@ static int draw_row(const struct timeline *timeline, const struct row *row, int 
                 break;
             }
         }
-        draw_bar(timeline, row, outage, y, next);
+        const cs_time length = outage->to - outage->from;
+        const bool is_dwarfed = length < unlabelled / 2 && !outage->lasts;
+        unlabelled = draw_bar(timeline, row, outage, y, is_dwarfed ? 0 : next) ? 0 : length;
     }
     return cs_brief_paragraph(&timeline->brief, &name, 0, y - CS_POINT, timeline->left - GAP);
 }
