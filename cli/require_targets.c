@@ -82,7 +82,7 @@ int cs_require_target(const struct cs_args *args, const char *target, enum cs_ta
 
 static const char *say_kind(struct cs_arena *arena, enum cs_sizing_target_kind kind)
 {
-    const char *type = cs_failure_types[cs_type_of_kind(kind)].title;
+    const char *type = cs_failure_type_title(cs_type_of_kind(kind));
     return type != NULL                     ? cs_arena_printf(arena, "outage target (%s)", type)
            : kind == CS_SIZING_AVAILABILITY ? "target"
            : kind == CS_SIZING_OUTAGES      ? "outage target"

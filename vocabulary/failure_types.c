@@ -81,8 +81,7 @@ unsigned cs_failure_types_named(const char *wires)
     return types;
 }
 
-/* These sets are about recording servers, which are no cluster nodes. */
-static const char *title_of(int type)
+const char *cs_failure_type_title(enum cs_failure_type type)
 {
     return type == CS_AFTER_NODE ? "server failure" : cs_failure_types[type].title;
 }
@@ -96,7 +95,8 @@ static const char *joined(struct cs_arena *arena, unsigned types, bool in_words)
                                    text[0] == '\0' ? ""
                                    : in_words      ? " or "
                                                    : ", ",
-                                   in_words ? title_of(type) : cs_failure_types[type].wire);
+                                   in_words ? cs_failure_type_title((enum cs_failure_type)type)
+                                            : cs_failure_types[type].wire);
         }
     }
     return text;

@@ -30,6 +30,10 @@ struct cs_failure_type_names {
 };
 extern const struct cs_failure_type_names cs_failure_types[CS_AFTER_TYPES];
 
+/* The title in results; NULL for CS_AFTER_OTHER. It is "server failure" where traces have "node
+ * failure", because a recording server is no node. */
+const char *cs_failure_type_title(enum cs_failure_type type);
+
 /* The type whose limit applies after a failure of `type`. `given` has the bit 1 << t for each type
  * t for which the target has a limit. CS_AFTER_OTHER: the limit for all outages, if there is one.
  */

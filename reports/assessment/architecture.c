@@ -83,7 +83,9 @@ void cs_assessment_add_architecture(const struct cs_assessment_layout *layout)
     const struct cs_combination *present = assessment->after.combination;
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, 1},
-        {cs_doc_fixed(document, CS_T_WAYS_OTHER_PRESENT), CS_ALIGN_START, 1},
+        {cs_doc_fixed(document,
+                      assessment->n_steps > 0 ? CS_T_WAYS_OTHER_PRESENT : CS_T_ASSESS_BEFORE),
+         CS_ALIGN_START, 1},
         {cs_doc_fixed(document, way->type->title), CS_ALIGN_START, 1}};
     cs_doc_section(document, "architecture", CS_T_WAYS_OTHER);
     cs_doc_text(document, CS_INK_PLAIN, cs_say_way_description(document, way));

@@ -85,7 +85,22 @@ static void add_cause(struct cs_document *document, const struct cs_cause_rows *
     cs_tell_cell(document, is_there ? causes->list[place].spans[0] : "");
 }
 
-/* The largest causes as designed, beside those that remain if the changes make a difference. */
+static bool has_same_causes(const struct cs_subject_row *one, const struct cs_subject_row *other)
+{
+    bool same = true;
+    for (int side = CS_BEFORE; side <= CS_AFTER; side++) {
+        const struct cs_cause_rows *a = &one->causes[side], *b = &other->causes[side];
+        same = same && a->count == b->count;
+        for (size_t i = 0; same && i < a->count; i++) {
+            same = cs_same_text(a->list[i].title, b->list[i].title) &&
+                   cs_same_text(a->list[i].spans[0], b->list[i].spans[0]);
+        }
+    }
+    return same;
+}
+
+/* The largest causes as designed, beside those that remain if the changes make a difference.
+ * Subjects with the same causes share the table of the first. */
 static void add_causes(const struct cs_assessment_layout *layout, size_t subject)
 {
     struct cs_document *document = layout->document;
@@ -100,7 +115,17 @@ static void add_causes(const struct cs_assessment_layout *layout, size_t subject
         {cs_doc_fixed(document, CS_T_ASSESS_REMAINING), CS_ALIGN_START, 1},
         {downtime, CS_ALIGN_END, 0}};
     const char *servers = row->services[CS_BEFORE]->name;
-    cs_doc_heading(document, servers != NULL && !has_both ? servers : row->name);
+    const char *names = servers != NULL && !has_both ? servers : row->name;
+    for (size_t s = 0; s < layout->summary->assessment->n_subjects; s++) {
+        const struct cs_subject_row *other = &layout->summary->subjects[s];
+        if (s < subject && has_same_causes(row, other)) {
+            return;
+        }
+        if (s > subject && has_same_causes(row, other)) {
+            names = cs_join(document, names, ", ", other->name);
+        }
+    }
+    cs_doc_heading(document, names);
     cs_doc_table(document, NULL, columns, has_both ? 4 : 2);
     for (size_t i = 0; i < causes[CS_BEFORE].count || (has_both && i < causes[CS_AFTER].count);
          i++) {

@@ -255,6 +255,6 @@ void cs_tell_processes(struct cs_document *document, const struct cs_sizing *siz
 void cs_tell_more_processes(struct cs_document *document, const struct cs_sizing *sizing,
                             const struct cs_sizing_wish *wish, const char *whose)
 {
-    cs_doc_text(document, CS_INK_PLAIN, whose);
+    cs_doc_heading(document, whose);
     tell_all(document, sizing, wish);
 }

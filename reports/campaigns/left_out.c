@@ -37,10 +37,13 @@ static size_t add_kinds(struct cs_arena *arena, struct kind *kinds, size_t count
 
 const char *cs_say_parts(const struct cs_document *document, const char *const *parts, size_t count)
 {
+    enum { LONGEST = 60 }; /* bytes: two lines of a table's cell */
     const char *names = NULL;
-    size_t named = count > PARTS_NAMED ? PARTS_NAMED / 2 : count;
-    for (size_t i = 0; i < named; i++) {
-        names = cs_join(document, names, ", ", parts[i]);
+    const size_t most = count > PARTS_NAMED ? PARTS_NAMED / 2 : count;
+    size_t named = 0;
+    for (; named < most && (named == 0 || strlen(names) + strlen(parts[named]) <= LONGEST);
+         named++) {
+        names = cs_join(document, names, ", ", parts[named]);
     }
     return count == 0       ? ""
            : named == count ? names

@@ -19,12 +19,12 @@ static const char *say_limits(const struct cs_document *document,
     struct cs_arena *arena = document->arena;
     const char *limits = target->longest_us > 0 ? cs_say_span(arena, (double)target->longest_us)
                                                 : NULL;
-    for (int type = 0; type < CS_AFTER_TYPES; type++) {
+    for (enum cs_failure_type type = 0; type < CS_AFTER_TYPES; type++) {
         if (target->after_us[type] > 0) {
             const char *limit = CS_SAID(
                 document, CS_T_SIZE_TARGET_LIMIT_AFTER,
                 {"span", cs_say_span(arena, (double)target->after_us[type])},
-                {"failure", cs_failure_types[type].title});
+                {"failure", cs_failure_type_title(type)});
             limits = limits == NULL ? limit : cs_arena_printf(arena, "%s, %s", limits, limit);
         }
     }
@@ -49,7 +49,7 @@ const char *cs_say_demand(const struct cs_document *document,
             {"span", kind == CS_SIZING_OUTAGES
                          ? span
                          : CS_SAID(document, CS_T_SIZE_TARGET_LIMIT_AFTER, {"span", span},
-                                   {"failure", cs_failure_types[cs_type_of_kind(kind)].title})});
+                                   {"failure", cs_failure_type_title(cs_type_of_kind(kind))})});
     }
     if (kind == CS_SIZING_OUTAGES) {
         return CS_SAID(document, CS_T_SIZE_TARGET_LONGEST, {"span", say_limits(document, target)});

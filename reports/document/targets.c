@@ -43,7 +43,7 @@ static const char *name_of(const struct cs_report *report, const struct cs_targe
     const struct cs_story *story = report->story;
     const char *name = cs_story_name(target->subject);
     const char *what = target->kind == CS_TARGET_DATA ? story->language->texts[CS_T_TARGET_DATA]
-                                                      : cs_failure_types[target->after].title;
+                                                      : cs_failure_type_title(target->after);
     const struct cs_record *after = cs_story_set(story, target->subject, "DataLossAfter", 0);
     if (target->kind == CS_TARGET_DATA && after != NULL) {
         what = cs_arena_printf(
@@ -290,7 +290,7 @@ static const char *missed_text(const struct cs_report *report, const struct cs_t
 {
     const struct cs_story *story = report->story;
     const char *limit = cs_target_limit(report, target);
-    /* ", node failure" ends the name of a row, but belongs to the limit in a sentence. */
+    /* ", server failure" ends the name of a row, but belongs to the limit in a sentence. */
     const char *what = target->name + strlen(cs_story_name(target->subject));
     if (what[0] != '\0' && strlen(name) > strlen(what)) {
         name = cs_arena_text(story->arena, name, strlen(name) - strlen(what));

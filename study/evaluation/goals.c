@@ -24,7 +24,7 @@ static void add_outages(struct cs_arena *arena, const struct cs_service_target *
         goal.text = cs_say_span(arena, (double)goal.allowed);
         if (type != CS_AFTER_OTHER) {
             goal.text = cs_arena_printf(arena, "%s %s %s", goal.text, is_planned ? "in" : "after a",
-                                        cs_failure_types[type].title);
+                                        cs_failure_type_title(goal.given));
         }
         if (goal.allowed > 0) {
             add(goals, goal, is_planned ? CS_TEST_MAINTENANCE : CS_TEST_FAILURES);

@@ -18,7 +18,7 @@ enum cs_goal_kind {
 struct cs_goal {
     enum cs_goal_kind kind;
     size_t subject;             /* its place among the subjects */
-    const char *text;           /* "99.98 %", "5 min after a node failure" */
+    const char *text;           /* "99.98 %", "5 min after a server failure" */
     cs_time allowed;            /* downtime a year, length of an outage, or lost time */
     const char *unstored;       /* "footage", which an outage keeps from being stored; else NULL */
     enum cs_failure_type given; /* for which the limit was given; CS_AFTER_OTHER: for all */

@@ -72,7 +72,7 @@ static const char *say_unchecked(const struct cs_weak_search *search, const stru
                                 ? goal->given == CS_AFTER_OTHER ||
                                       is_tested(search, subject, goal->given)
                                 : result == CS_TARGET_MET || result == CS_TARGET_MISSED;
-    const char *type = cs_failure_types[goal->given].title;
+    const char *type = cs_failure_type_title(goal->given);
     return is_decided ? NULL
                       : CS_FILLED(search->arena, cs_languages[0], texts[goals->tests[g]],
                                   {"name", subject->name}, {"type", type == NULL ? "" : type});

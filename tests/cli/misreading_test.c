@@ -191,6 +191,14 @@ Test(misreading, what_other_runs_interrupt_is_not_called_unaffected)
            "other runs: Live and playback\nNot affected: Recording\n");
 }
 
+Test(misreading, services_with_the_same_causes_share_a_table)
+{
+    expect(INIT "--target 'Log in=99%' --target Configuration=99% >o; @ assess d.json --years 20 "
+                "--jobs 1 --forbid architecture --report r.md " FIND
+                "'# Log in, Configuration\\|Causes as designed'",
+           "# Log in, Configuration\nCauses as designed\n");
+}
+
 Test(misreading, futile_retries_count_as_waiting_for_the_repair)
 {
     expect(INIT ">o; " RUN LONG_REPAIR FIND "'3:00:00 set by the test' | uniq | wc -l", "1\n");

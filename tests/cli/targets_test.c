@@ -124,7 +124,7 @@ Test(targets, can_differ_by_type_of_failure)
     expect("@ run " LOSS " --runs 1 --target 'Log in=1m, node 5m, storage 1s'", 0,
            "The target is met. Not tested: 2 more.\n", "");
     expect("@ run " LOSS " --runs 1 --target 'Log in=5m, node 1m'", 1,
-           "FAILED: Log-in misses its target of 1 min (node failure) by 1 min 1 s.", "");
+           "FAILED: Log-in misses its target of 1 min (server failure) by 1 min 1 s.", "");
     expect("@ run " LOSS " --runs 1 --target 'Log in=1m, storage 1h' --target Events-and-alarms=2m",
            1, "of 1 min (other failures) by 1 min 1 s (2 of 2", ""); /* the third was not tested */
     expect("@ run " LOSS " --runs 1 --target 'Log in=5m, node 1m, storage 1h' --details", 1,

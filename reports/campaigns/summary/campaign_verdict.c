@@ -147,7 +147,7 @@ static enum cs_fixed_text headline_of(const struct target *target)
 /* "storage failure"; "" for a target that is for no type of failure. */
 static const char *say_type(enum cs_sizing_target_kind kind)
 {
-    const char *title = cs_failure_types[cs_type_of_kind(kind)].title;
+    const char *title = cs_failure_type_title(cs_type_of_kind(kind));
     return title == NULL ? "" : title;
 }
 

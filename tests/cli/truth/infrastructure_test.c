@@ -55,7 +55,7 @@ Test(told, rooms_and_the_pool)
          "{\"id\":\"domain/Room A\",\"name\":\"Room A\",\"type\":\"room\",\"parent\":null"},
         {SCENARIO("switches-lost"),
          {"Switch SW2 fails (network Public fails).", "the cameras use network Cameras",
-          "Only one switch is left for network Public", "Get-ClusterResource | Format-Table"},
+          "Only one switch is left for network Public", "see Get-ClusterResource"},
          "cameras do not use",
          NULL},
     };
