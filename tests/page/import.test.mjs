@@ -124,6 +124,15 @@ test('a replay has the texts and the scenario of the command line, and ends with
         assert.equal(await region(page, 'Replay in the simulator').count(), 0);
     }, IMPORT));
 
+test('a replay opens in the diagram', () => opening(async page => {
+    await drop(page, { 'OSLO_cluster.log': logOf('OSLO', 'BERGEN') });
+    await region(page, 'Incidents').getByRole('button').first().click();
+    await button(page, 'Replay').click();
+    await button(page, 'Show in the diagram').click();
+    await page.locator('.diagram').getByText('BERGEN').first().waitFor();
+    assert.ok(page.url().endsWith('#failures'));
+}, IMPORT));
+
 test('the incidents survive a reload and a useless file, until they are closed', () => opening(async page => {
     await pick(page, 'Choose a folder', folder);
     await page.getByText('This browser keeps a copy').waitFor();

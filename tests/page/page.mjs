@@ -18,7 +18,8 @@ export const REPEATED = /^(campaign|compare|run)(?!.* --(runs|report) )/;
 export const MORE_YEARS = /--years (?!200 )/;
 
 // The page's campaigns are right with any number of years.
-const withFewYears = args => (args.some(arg => arg.endsWith('-test-plan')) ? [...args, '--years', '100']
+const withFewYears = args => (args.some(arg => /-test-plan$|^--architectures$/.test(arg))
+    ? [...args, '--years', '100']
     : args.map((arg, at) => (args[at - 1] === '--years' ? `${arg / 10}` : arg)));
 
 // Without motion, the diagram shows at once what it shows at the end. `held` and `edited`: see

@@ -34,7 +34,7 @@ test('the form edits a pair, and its second node takes over', () => opening(asyn
 }, { fragment: '#design' }));
 
 const design = JSON.parse(readFileSync('scenarios/designs/xprotect.json', 'utf8'));
-const withFewYears = args => args.map((arg, at) => (args[at - 1] === '--years' ? '20' : arg));
+const withFewYears = args => (args.includes('--architectures') ? [...args, '--years', '20'] : args);
 
 test('architectures are compared as on the command line, saved, and opened', () => opening(async page => {
     const { architectures: { blocks, ways } } =

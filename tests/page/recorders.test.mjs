@@ -14,7 +14,8 @@ import {
 const ROWS = Array.from({ length: 12 }, (_, at) => [`NVR-${at + 1}`, at < 8 ? 'North' : 'South', 31 + 11 * at]);
 const TABLE = [['Recorder', 'Building', 'Cameras'], ...ROWS].map(row => row.join('\t')).join('\n');
 const YEARS = '50';
-const withFewYears = `args => (args.join(' ').match(/^assess .* --(no-)?test-plan /) ? [...args, '--years', '${YEARS}']
+const withFewYears = `args => (args.join(' ').match(/^assess .* --(no-)?test-plan |--architectures/)
+    ? [...args, '--years', '${YEARS}']
     : args.map((arg, at) => (args[at - 1] === '--years' ? '${YEARS}' : arg)))`;
 
 const field = (page, name) => page.getByRole('textbox', { name, exact: true });
@@ -63,6 +64,16 @@ test('twelve pasted recorders get an architecture and a Word file, as on the com
     assert.match(text, /Campus.*North.*South/s);
     assert.doesNotMatch(text, /Corporate|MOB1|Room A/);
 }, { held: /^campaign/, edited: withFewYears }));
+
+test('assumed places are named, and can be confirmed', () => opening(async page => {
+    const assumed = async () => (await stateOf(page)).design.FaultDomains.flatMap(({ Assumed }) => Assumed ?? []);
+    await describe(page, TABLE);
+    await page.getByText('Where each machine and witness is').click();
+    const hint = await page.getByText('The place is assumed for').textContent();
+    assert.match(hint, /N1, N2/);
+    await changing(page, () => click(page, 'Confirm these places'));
+    assert.deepEqual(await assumed(), []);
+}, { held: /^campaign/ }));
 
 test('a click on a recorder opens its row, where a wrong number changes nothing', () => opening(async page => {
     await describe(page, 'Recorder\tRoom\tCameras\nGATES\tNorth\t30\nYARD\tSouth\t50');

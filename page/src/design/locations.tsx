@@ -61,8 +61,23 @@ function replaced(tree: Json, before: JsonObject, after: JsonObject): Json {
     return isList(tree) ? tree.map((one) => replaced(one, before, after)) : tree;
 }
 
+/** Whether the reader of a table of recorders has guessed the part's present place. */
+function isAssumed({ object, member, choices }: Located): boolean {
+    const names = choices.find(({ Name }) => Name === object[member])?.Assumed;
+    return isList(names) && names.includes(textOf(object.Name));
+}
+
+function withPlacesConfirmed(design: Design): Design {
+    const FaultDomains = listOf(design.FaultDomains).map((one) => put(one, { Assumed: undefined }));
+    return { ...design, FaultDomains };
+}
+
 export function Locations({ scenario, change }: View) {
     const all = locatedIn(scenario.design);
+    const assumed = all.filter(isAssumed).map(({ label }) => label);
+    const confirm = () => {
+        change({ ...scenario, design: withPlacesConfirmed(scenario.design) });
+    };
     const move = ({ object, member }: Located, domain: string) => {
         const after = put(object, { [member]: domain || undefined });
         change({ ...scenario, design: replaced(scenario.design, object, after) as Design });
@@ -88,6 +103,14 @@ export function Locations({ scenario, change }: View) {
                     )}
                 </Row>
             ))}
+            {assumed.length > 0 && (
+                <>
+                    <p class="hint">The place is assumed for: {assumed.join(', ')}.</p>
+                    <button type="button" class="button" onClick={confirm}>
+                        Confirm these places
+                    </button>
+                </>
+            )}
         </details>
     ) : null;
 }

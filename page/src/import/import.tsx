@@ -69,7 +69,7 @@ export function Import(view: View) {
             {!shown ? (
                 <Steps program={view.program} />
             ) : incident ? (
-                <IncidentView job={job} shown={shown} incident={incident} />
+                <IncidentView {...view} job={job} shown={shown} incident={incident} />
             ) : (
                 <Overview {...view} job={job} result={shown.result} />
             )}

@@ -1,6 +1,8 @@
 /** One incident, with the file and line of each event. */
 import { useState } from 'preact/hooks';
+import type { View } from '../view';
 import type { Job, Shown } from './job';
+import { OpenReplay } from './open-replay';
 import { count, Files, Omitted, Records, Section, Statements, Table } from './parts';
 import { ReplayView } from './replay';
 import type { Incident } from './result';
@@ -70,7 +72,12 @@ function Events({ incident }: Props) {
     );
 }
 
-export function IncidentView({ job, shown, incident }: Props & { job: Job; shown: Shown }) {
+interface ViewProps extends Props, View {
+    readonly job: Job;
+    readonly shown: Shown;
+}
+
+export function IncidentView({ job, shown, incident, ...view }: ViewProps) {
     const [isSaving, setIsSaving] = useState(false);
     const { causes, causeText, disagreements, rules, zone } = incident;
     return (
@@ -104,6 +111,7 @@ export function IncidentView({ job, shown, incident }: Props & { job: Job; shown
                 >
                     Replay
                 </button>
+                {incident.replay && <OpenReplay {...view} job={job} />}
                 <ShownZone job={job} />
                 <p class="hint">{incident.whenText}</p>
             </div>
