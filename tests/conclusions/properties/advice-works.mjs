@@ -45,7 +45,8 @@ function replaysWith(design, advice) {
     const failsBack = advice.changes.some((/** @type {string} */ v) => v.endsWith('AutoFailbackType=1'));
     const replay = advice.row.replay.replace(/ --set "[^"]*\.OwnerNode=[^"]*"/g,
         (/** @type {string} */ placement) => (failsBack ? '' : placement));
-    const args = [...argumentsOf(replay), ...each('--set', ofDesign(advice.changes))];
+    const changes = advice.id === 'runbook' ? advice.changes : ofDesign(advice.changes);
+    const args = [...argumentsOf(replay), ...each('--set', changes)];
     const failure = advice.row.faults.at(-1);
     if (advice.effect.includes('the node that runs SQL Server')) {
         const { Nodes, SqlServer } = design.content();
