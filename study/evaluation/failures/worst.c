@@ -20,6 +20,7 @@ struct tally {
     uint32_t replication; /* of that */
     /* Numbers of runs: with an outage; with one that lasts; with one beyond the limit; both. */
     uint32_t out, lasting, too_long, lasting_too_long;
+    uint32_t helped;   /* of `too_long`: those that an operator ends in time */
     double passing;    /* the sum of the downtime in the runs in which it doesn't last */
     double mean;       /* downtime with the repair; below 0: no repair ends it */
     cs_time repaired;  /* as `longest` of struct cs_repaired; CS_TIME_MAX: unknown */
@@ -308,6 +309,42 @@ static void judge_repairs(const struct trying *t, const struct trial *trial, uin
     }
 }
 
+/* Whether the quickest operator ends an outage that would pass by itself, as by starting a role
+ * that waits for its RestartDelay. A twentieth of the reactions is assumed to be worth the runs. */
+static bool can_be_helped(const struct trying *t, const struct trial *trial, size_t service)
+{
+    const struct cs_design *design = t->search->scenario->design;
+    const struct tally *tally = &trial->tallies[service];
+    if (design->no_reaction || tally->lasting > 0 || cs_waits_for_repair(t->single->failure) ||
+        cs_dist_survival(&design->reaction.dist, tally->passed) > 0.95) {
+        return false;
+    }
+    cs_run_with_repair(t->simulator, t->single->failure, tally->replication,
+                       (struct cs_response){0, draws_of(t)->reactions[0]});
+    return downtime_of(t, service).longest < tally->passed;
+}
+
+/* Means and frequencies count that help, as a campaign does. The worst case has none. */
+static void find_helped_costs(const struct trying *t, const struct trial *trial)
+{
+    const size_t services = t->search->n_services;
+    for (struct tally *it = trial->tallies; it < trial->tallies + services; it++) {
+        it->mean = 0.0;
+        it->helped = it->too_long;
+    }
+    for (uint32_t run = 0; run < trial->runs; run++) {
+        const size_t draw = (2 * run + 1) * CS_REPAIR_DRAWS / (2 * trial->runs);
+        cs_run_with_repair(t->simulator, t->single->failure, run,
+                           (struct cs_response){0, draws_of(t)->reactions[draw]});
+        for (size_t s = 0; s < services; s++) {
+            const struct cs_downtime downtime = downtime_of(t, s);
+            struct tally *it = &trial->tallies[s];
+            it->mean += (double)downtime.total / (double)trial->runs;
+            it->helped -= it->helped > 0 && downtime.longest > t->outages[s].limit;
+        }
+    }
+}
+
 static void find_costs(const struct trying *t, struct trial *trial)
 {
     const struct cs_failure *failure = t->single->failure;
@@ -317,6 +354,10 @@ static void find_costs(const struct trying *t, struct trial *trial)
         matters = matters || (trial->tallies[s].lasting > 0 && t->outages[s].limit > 0);
     }
     if (lead == SIZE_MAX || !matters || t->failure->planned) {
+        return;
+    }
+    if (can_be_helped(t, trial, lead)) {
+        find_helped_costs(t, trial);
         return;
     }
     const uint32_t replication = trial->tallies[lead].replication;
@@ -417,7 +458,7 @@ static bool misses(const struct tally *tally, cs_time limit)
 /* In how many of the runs the limit is exceeded, if the failure is repaired. */
 static double count_misses(const struct tally *tally)
 {
-    return (double)(tally->too_long - tally->lasting_too_long) +
+    return (double)(tally->too_long - tally->helped - tally->lasting_too_long) +
            (double)tally->lasting * (1.0 - tally->in_time);
 }
 
