@@ -77,7 +77,8 @@ function largerBudget(sample, expect) {
         expect(targetsMet(whole) >= targetsMet(half), 'the larger budget meets fewer targets', whole, half);
     }
     expect(targetsMet(unlimited) >= targetsMet(whole), 'a budget meets more than none', whole, unlimited);
-    expect(targetsMet(whole) >= targetsMet(unlimited),
+    // No budget is known to pay for a purchase without a price.
+    expect(unlimited.after.price.unpriced > 0 || targetsMet(whole) >= targetsMet(unlimited),
         `the budget pays for ${answerOf(unlimited)}, which meets more targets`, whole, unlimited);
 }
 
