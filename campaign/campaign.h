@@ -146,6 +146,9 @@ struct cs_sizing *cs_campaign_size(struct cs_arena *arena, const struct cs_campa
 void cs_target_find(const struct cs_service_target *target, const struct cs_tally_service *from,
                     double years, struct cs_sizing_service *service);
 
+/* Takes back all that was counted for its limits. */
+void cs_target_leave_untested(struct cs_sizing_target *own);
+
 /* Adds the losses of data that are computed (data_loss.h), and says which targets nothing tests.
  * `target` may be NULL if `own` has none. */
 void cs_target_add_risks(const struct cs_campaign *campaign, const struct cs_service_target *target,

@@ -548,6 +548,9 @@ static void add_service(const struct finish *f, int place)
     if (service->target.limits_outages && m->has_typed_limits && f->tally->knows_types) {
         cs_target_split(f->campaign, m->targets[s], from, &service->target);
     }
+    if (f->tally->has_other_limits) {
+        cs_target_leave_untested(&service->target);
+    }
 }
 
 static void add_subjects(const struct finish *f)

@@ -360,7 +360,7 @@ struct cs_sizing_comparison {
     /* By design: the settings in which its file differs from the first one's; NULL: unknown. */
     struct cs_sizing_settings {
         struct cs_sizing_setting {
-            const char *path; /* as --set has it */
+            const char *title; /* "RestartDelay (App Service)" */
             /* In the first design and in this one. */
             struct cs_sizing_setting_value {
                 enum cs_setting_form form;

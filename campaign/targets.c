@@ -110,6 +110,14 @@ void cs_target_split(const struct cs_campaign *campaign, const struct cs_service
     }
 }
 
+void cs_target_leave_untested(struct cs_sizing_target *own)
+{
+    own->longer = own->losses = 0.0;
+    memset(own->longer_after, 0, sizeof own->longer_after);
+    own->untested = own->is_split ? own->limits : (unsigned)own->limits_outages << CS_AFTER_OTHER;
+    own->is_loss_untested = own->data_us > 0;
+}
+
 const struct cs_scenario *cs_targets_take_over(struct cs_arena *arena,
                                                const struct cs_scenario *scenario,
                                                const struct cs_design *design)

@@ -191,6 +191,15 @@ bool cs_is_missed_by_overlaps(const struct cs_sizing_service *service,
            (cs_judged(service, kind)->target.met_alone >> cs_type_of_kind(kind) & 1) != 0;
 }
 
+bool cs_wins_any_target(const struct cs_sizing_service *own, const struct cs_sizing_service *rival)
+{
+    bool wins = false;
+    for (enum cs_sizing_target_kind kind = 0; kind < CS_SIZING_TARGET_KINDS; kind++) {
+        wins |= cs_wins_target(own, rival, kind);
+    }
+    return wins;
+}
+
 bool cs_wins_target(const struct cs_sizing_service *own, const struct cs_sizing_service *rival,
                     enum cs_sizing_target_kind kind)
 {

@@ -73,5 +73,6 @@ bool cs_is_missed_by_overlaps(const struct cs_sizing_service *service,
  * NULL. */
 bool cs_wins_target(const struct cs_sizing_service *own, const struct cs_sizing_service *rival,
                     enum cs_sizing_target_kind kind);
+bool cs_wins_any_target(const struct cs_sizing_service *own, const struct cs_sizing_service *rival);
 
 #endif

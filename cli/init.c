@@ -124,6 +124,7 @@ static bool read_options(const struct cs_args *args, struct cs_first *first)
                              schema);
         return false;
     }
+    first->has_table = cs_args_has(args, "recorders");
     const struct cs_first blank = *first;
     const char *wrong = take_options(args, first, 0);
     unsigned most = first->sites == 1 ? 0 : cs_args_has(args, "mirror") ? 3 : 7;

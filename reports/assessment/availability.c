@@ -16,7 +16,7 @@ static void add_service(const struct cs_assessment_layout *layout, struct servic
                         const char *id)
 {
     const struct cs_assessment *assessment = layout->summary->assessment;
-    const struct cs_sizing_service *own = cs_sizing_subject(assessment->before.sizing, id);
+    const struct cs_sizing_service *own = cs_sizing_most_down(assessment->before.sizing, id);
     for (size_t i = 0; i < rows->count; i++) {
         if (cs_is_same_service_family(rows->list[i].services[CS_BEFORE]->subject, id)) {
             return;
@@ -25,7 +25,7 @@ static void add_service(const struct cs_assessment_layout *layout, struct servic
 
     rows->list[rows->count++] = (struct service_row){
         own->name != NULL ? own->name : cs_service_label(layout->document, id),
-        {own, cs_sizing_subject(assessment->after.sizing, id)}};
+        {own, cs_sizing_most_down(assessment->after.sizing, id)}};
 }
 
 static struct service_rows find_rows(const struct cs_assessment_layout *layout)

@@ -41,6 +41,7 @@ static const char *say_difference(const struct cs_assessment_summary *summary, s
         {"share", cs_doc_number(words, after < before ? percent_saved(before, after) : 0)});
 }
 
+/* NULL: it has no notable one. */
 static const char *say_effect(const struct cs_assessment_summary *summary,
                               const struct cs_upgrade *upgrade)
 {
@@ -51,15 +52,23 @@ static const char *say_effect(const struct cs_assessment_summary *summary,
         return cs_doc_fixed(words, upgrade->excluded != NULL ? CS_T_ASSESS_IS_EXCLUDED
                                                              : CS_T_ASSESS_NOT_ALONE);
     }
-    const char *text = NULL, *list = NULL;
+    const char *text = NULL;
     for (size_t s = 0; s < assessment->n_subjects; s++) {
-        list = cs_join(words, list, s + 1 < assessment->n_subjects ? ", " : " and ",
-                       summary->subjects[s].in_text);
         text = cs_join(words, text, " ", say_difference(summary, s, alone));
     }
-    text = cs_join(words, text, " ",
+    return cs_join(words, text, " ",
                    cs_say_single_gains(summary, assessment->before.combination, alone, true));
-    return text != NULL ? text : CS_SAID(words, CS_T_ASSESS_NO_EFFECT, {"list", list});
+}
+
+static const char *say_no_effect(const struct cs_assessment_summary *summary)
+{
+    const size_t count = summary->assessment->n_subjects;
+    const char *list = NULL;
+    for (size_t s = 0; s < count; s++) {
+        list = cs_join(summary->words, list, s + 1 < count ? ", " : " and ",
+                       summary->subjects[s].in_text);
+    }
+    return CS_SAID(summary->words, CS_T_ASSESS_NO_EFFECT, {"list", list});
 }
 
 static void add_option(struct cs_document *document, const struct cs_upgrade *upgrade,
@@ -101,10 +110,17 @@ static void add_table(const struct cs_assessment_layout *layout)
                        CS_INK_BOLD);
         }
     }
-    for (size_t i = 0; i < assessment->n_upgrades; i++) {
-        const struct cs_upgrade *it = &assessment->upgrades[i];
-        if (is_listed(layout, it)) {
-            add_option(document, it, say_effect(summary, it), CS_INK_PLAIN);
+    const char *above = NULL;
+    for (size_t i = 0; i < 2 * assessment->n_upgrades; i++) { /* those without an effect last */
+        const struct cs_upgrade *it = &assessment->upgrades[i % assessment->n_upgrades];
+        const char *effect = say_effect(summary, it);
+        if (is_listed(layout, it) && (effect != NULL) == (i < assessment->n_upgrades)) {
+            effect = effect != NULL ? effect : say_no_effect(summary);
+            add_option(document, it,
+                       cs_same_text(effect, above) ? cs_doc_fixed(document, CS_T_ASSESS_AS_ABOVE)
+                                                   : effect,
+                       CS_INK_PLAIN);
+            above = effect;
             has_estimates = has_estimates || find_alone(assessment, it) != NULL;
         }
     }

@@ -191,23 +191,6 @@ static void tell_facts(struct cs_document *document, const struct kind *kinds, s
     (void)cs_doc_drop_if_empty(document);
 }
 
-static void tell_never(struct cs_document *document, const struct kind *kinds, size_t count,
-                       bool is_plain)
-{
-    struct cs_text names = {0};
-    for (size_t i = 0; i < count; i++) {
-        if (is_never(&kinds[i])) {
-            cs_text_printf(&names, "%s%s", names.length == 0 ? "" : ", ",
-                           is_plain ? kinds[i].first->kind_title : kinds[i].name);
-        }
-    }
-    if (names.length > 0) {
-        cs_doc_text(document, CS_INK_DOUBT,
-                    CS_SAID(document, CS_T_SIZE_FAILS_NEVER, {"names", names.bytes}));
-    }
-    cs_text_free(&names);
-}
-
 static void tell_reaction(struct cs_document *document, const struct cs_sizing *sizing,
                           bool is_plain)
 {
@@ -231,11 +214,9 @@ static void tell_all(struct cs_document *document, const struct cs_sizing *sizin
         cs_doc_text(document, CS_INK_DOUBT, cs_doc_fixed(document, CS_T_SIZE_PROCESSES_NONE));
     } else if (cs_is_for_customer(wish)) {
         tell_plainly(document, kinds, count);
-
     } else {
         tell_facts(document, kinds, count);
     }
-    tell_never(document, kinds, count, cs_is_for_customer(wish));
     for (size_t i = 0; i < count; i++) {
         cs_text_free(&kinds[i].of);
     }

@@ -15,22 +15,37 @@ struct kind {
     bool is_told;
 };
 
-static size_t add_kinds(struct cs_arena *arena, struct kind *kinds, size_t count, size_t room,
-                        const struct cs_sizing *sizing)
+/* `part` may be NULL. Returns the new count. */
+static size_t add_kind(struct cs_arena *arena, struct kind *kinds, size_t count, size_t room,
+                       const char *title, const char *part)
 {
+    struct kind *kind = kinds;
+    while (kind < kinds + count && !cs_same_name(kind->title, title)) {
+        kind++;
+    }
+    if (kind == kinds + count) {
+        kinds[count++] = (struct kind){.title = title,
+                                       .parts = CS_NEW_ARRAY(arena, const char *, room)};
+    }
+    if (part != NULL && !cs_is_one_of(part, kind->parts, kind->n_parts)) {
+        kind->parts[kind->n_parts++] = part;
+    }
+    return count;
+}
+
+static size_t add_kinds(const struct cs_document *words, struct kind *kinds, size_t count,
+                        size_t room, const struct cs_sizing *sizing)
+{
+    for (size_t i = 0; i < sizing->n_processes; i++) {
+        const struct cs_sizing_process *it = &sizing->processes[i];
+        if (strcmp(it->every, "never") == 0) {
+            count = add_kind(words->arena, kinds, count, room,
+                             cs_doc_sentence(words, it->kind_title), it->target);
+        }
+    }
     for (size_t i = 0; i < sizing->n_unrated; i++) {
-        const struct cs_sizing_unrated *it = &sizing->unrated[i];
-        struct kind *kind = kinds;
-        while (kind < kinds + count && strcmp(kind->title, it->kind) != 0) {
-            kind++;
-        }
-        if (kind == kinds + count) {
-            kinds[count++] = (struct kind){.title = it->kind,
-                                           .parts = CS_NEW_ARRAY(arena, const char *, room)};
-        }
-        if (it->part != NULL && !cs_is_one_of(it->part, kind->parts, kind->n_parts)) {
-            kind->parts[kind->n_parts++] = it->part;
-        }
+        count = add_kind(words->arena, kinds, count, room, sizing->unrated[i].kind,
+                         sizing->unrated[i].part);
     }
     return count;
 }
@@ -97,7 +112,7 @@ static void tell_unrated(struct cs_document *document, const struct cs_sizing *c
     struct kind *kinds = CS_NEW_ARRAY(document->arena, struct kind, room);
     size_t count = 0;
     for (size_t i = 0; i < n_sizings; i++) {
-        count = add_kinds(document->arena, kinds, count, room, sizings[i]);
+        count = add_kinds(document, kinds, count, room, sizings[i]);
     }
     cs_doc_text(
         document, CS_INK_PLAIN,
@@ -144,6 +159,9 @@ void cs_tell_left_out(struct cs_document *document, const struct cs_sizing *cons
     size_t unrated = 0;
     for (size_t i = 0; i < count; i++) {
         unrated += sizings[i]->n_unrated;
+        for (size_t k = 0; k < sizings[i]->n_processes; k++) {
+            unrated += strcmp(sizings[i]->processes[k].every, "never") == 0;
+        }
         for (size_t k = 0; k < sizings[i]->n_left_out; k++) {
             const char *text = sizings[i]->left_out[k];
             if (is_left_out(sizings, count, text) && (list == NULL || strstr(list, text) == NULL)) {

@@ -89,9 +89,8 @@ void cs_tell_targets(struct cs_document *document, const struct cs_sizing *const
         open |= add_rows(document, sizings[i],
                          count == 1 ? NULL : cs_design_letter(document->arena, i));
     }
-    if (cs_doc_drop_if_empty(document)) {
-        document->count--; /* its title, too */
-    } else if (open) {
+    cs_doc_drop_titled_if_empty(document);
+    if (open) {
         cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_SIZE_TARGETS_ARE));
     }
 }

@@ -51,6 +51,14 @@ static void put_table(struct cs_text *out, const struct cs_block *table)
     cs_text_puts(out, "]");
 }
 
+static void put_line(struct cs_text *out, const char *kind, const struct cs_words *words)
+{
+    cs_json_begin(out, NULL, "{");
+    cs_json_text(out, "kind", kind);
+    put_words(out, words);
+    cs_text_puts(out, "}");
+}
+
 void cs_document_json(struct cs_text *out, const struct cs_document *document)
 {
     cs_json_begin(out, "blocks", "[");
@@ -63,10 +71,11 @@ void cs_document_json(struct cs_text *out, const struct cs_document *document)
             put_table(out, block);
             cs_text_puts(out, "}");
         } else if (is_heading || (block->kind == CS_BLOCK_TEXT && block->words->text[0] != '\0')) {
-            cs_json_begin(out, NULL, "{");
-            cs_json_text(out, "kind", is_heading ? "heading" : "text");
-            put_words(out, block->words);
-            cs_text_puts(out, "}");
+            put_line(out, is_heading ? "heading" : "text", block->words);
+        }
+        if (is_heading && block->words->more != NULL) {
+            put_line(out, "text",
+                     &(struct cs_words){.text = block->words->more, .ink = CS_INK_FAINT});
         }
     }
     cs_text_puts(out, "]");

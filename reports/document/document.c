@@ -267,6 +267,13 @@ bool cs_doc_drop_if_empty(struct cs_document *document)
     return true;
 }
 
+void cs_doc_drop_titled_if_empty(struct cs_document *document)
+{
+    if (cs_doc_drop_if_empty(document)) {
+        document->count--;
+    }
+}
+
 const char *cs_doc_without_types(const struct cs_document *document, const char *text)
 {
     struct cs_text out = {0};

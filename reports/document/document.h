@@ -302,6 +302,9 @@ void cs_doc_add_verdict(struct cs_document *document, enum cs_verdict verdict, u
 /* Gives the last block back when it is a list or table without any content; true when it did. */
 bool cs_doc_drop_if_empty(struct cs_document *document);
 
+/* The same, with the title before it. */
+void cs_doc_drop_titled_if_empty(struct cs_document *document);
+
 /* The runs of a comparison: "before, after". */
 const char *cs_doc_compared(const struct cs_report *report);
 

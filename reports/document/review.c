@@ -75,9 +75,7 @@ static void add_source_links(struct cs_document *document, uint64_t used)
             cs_doc_set_link(document, source->address);
         }
     }
-    if (cs_doc_drop_if_empty(document)) {
-        document->count--; /* the heading, too */
-    }
+    cs_doc_drop_titled_if_empty(document);
 }
 
 /* These are about the design's file, and for its author. */

@@ -97,7 +97,5 @@ void cs_doc_terms_section(struct cs_document *document)
         cs_doc_add(document, sources->list[i].title, CS_INK_PLAIN, 0);
         cs_doc_set_link(document, sources->list[i].address);
     }
-    if (cs_doc_drop_if_empty(document)) {
-        document->count--; /* its title, too */
-    }
+    cs_doc_drop_titled_if_empty(document);
 }

@@ -175,9 +175,7 @@ static void summarize(struct cs_document *document, const struct cs_summary *sum
                  summary->ending.state == CS_FINAL_STILL_OUT ? CS_INK_BAD : CS_INK_GOOD,
                  summary->ending.text);
     }
-    if (cs_doc_drop_if_empty(document)) {
-        document->count--; /* the heading, too */
-    }
+    cs_doc_drop_titled_if_empty(document);
 }
 
 static void what_is_worth_knowing(struct cs_document *document)
@@ -191,9 +189,7 @@ static void what_is_worth_knowing(struct cs_document *document)
             cs_doc_add(document, sentence_of(document, notice->text), CS_INK_BAD, notice->seq);
         }
     }
-    if (cs_doc_drop_if_empty(document)) {
-        document->count--; /* the heading, too */
-    }
+    cs_doc_drop_titled_if_empty(document);
 }
 
 /* ---- The answer itself ---- */

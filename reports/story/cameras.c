@@ -45,10 +45,18 @@ const char *cs_cameras_text(const struct cs_story *story, const struct cs_outage
         return NULL;
     }
     int64_t total = cs_count_cameras(story, outages, NULL);
-    const char *cameras = FILLED(story, count == total ? CS_T_CAMERAS_ALL : CS_T_CAMERAS_OF,
-                                 {"count", cs_say_whole(story->arena, (uint64_t)count)},
-                                 {"total", cs_say_whole(story->arena, (uint64_t)total)});
-    const char *areas = count == total ? NULL : areas_text(story, outages, chosen);
+    return FILLED(story, count == total ? CS_T_CAMERAS_ALL : CS_T_CAMERAS_OF,
+                  {"count", cs_say_whole(story->arena, (uint64_t)count)},
+                  {"total", cs_say_whole(story->arena, (uint64_t)total)});
+}
+
+static const char *with_areas(const struct cs_story *story, const struct cs_outages *outages,
+                              const bool *chosen)
+{
+    const char *cameras = cs_cameras_text(story, outages, chosen);
+    const bool are_all = cs_count_cameras(story, outages, chosen) ==
+                         cs_count_cameras(story, outages, NULL);
+    const char *areas = are_all ? NULL : areas_text(story, outages, chosen);
     return areas == NULL ? cameras
                          : FILLED(story, CS_T_CAMERAS_IN, {"cameras", cameras}, {"areas", areas});
 }
@@ -126,11 +134,11 @@ struct cs_camera_loss cs_camera_loss_find(const struct cs_story *story,
     if (loss.interrupted > 0) {
         add_sentence(&text,
                      FILLED(story, all_last ? CS_T_CAMERAS_STOPPED : CS_T_CAMERAS_INTERRUPTED,
-                            {"cameras", cs_cameras_text(story, outages, interrupted)}));
+                            {"cameras", with_areas(story, outages, interrupted)}));
     }
     if (loss.unrecorded > 0 && !all_last) {
         add_sentence(&text, FILLED(story, CS_T_CAMERAS_UNRECORDED,
-                                   {"cameras", cs_cameras_text(story, outages, unrecorded)}));
+                                   {"cameras", with_areas(story, outages, unrecorded)}));
     }
     add_sentence(&text, edge_text(story, &gaps));
     loss.text = text.length == 0 ? NULL : cs_text_keep(story->arena, &text);

@@ -6,8 +6,8 @@
 #include "outcome/cameras.h"
 #include "reports/story/story.h"
 
-/* "340 of 1,200 cameras (Terminal 2)": those of the recordings that `chosen` marks, which is by
- * place in `outages`. NULL: the design doesn't count cameras, or these have none. */
+/* "340 of 1,200 cameras": those of the recordings that `chosen` marks, which is by place in
+ * `outages`. NULL: the design doesn't count cameras, or these have none. */
 const char *cs_cameras_text(const struct cs_story *story, const struct cs_outages *outages,
                             const bool *chosen);
 

@@ -140,7 +140,7 @@ static size_t add_pair(const struct cs_weak_words *words, struct cs_weak_row *ro
     return subjects;
 }
 
-/* "Log in and Recording until repair", "Log in for 2 min and Recording until repair". */
+/* "Log in and Recording until repair", "Log in for 2 min, and Recording until repair". */
 static const char *say_named(const struct cs_weak_words *words, const struct cs_weak_row *row)
 {
     const char *text = NULL;
@@ -151,12 +151,14 @@ static const char *say_named(const struct cs_weak_words *words, const struct cs_
             continue;
         }
         const char *name = CS_WEAK_SAY(words, CS_T_WEAK_IN_SENTENCE, {"name", line->service});
-        const char *part = later != NULL && strcmp(later->how_long, line->how_long) == 0
-                               ? name
-                               : cs_arena_printf(words->arena, "%s %s", name, line->how_long);
-        text = said == 0 ? part
-                         : CS_WEAK_SAY(words, said == 1 ? CS_T_WEAK_AND : CS_T_WEAK_COMMA,
-                                       {"first", part}, {"second", text});
+        const bool shares = later != NULL && strcmp(later->how_long, line->how_long) == 0;
+        const char *part = shares ? name
+                                  : cs_arena_printf(words->arena, "%s %s", name, line->how_long);
+        said = shares ? said : 0;
+        const enum cs_fixed_text joint = said == 0   ? CS_T_WEAK_AND_ALSO
+                                         : said == 1 ? CS_T_WEAK_AND
+                                                     : CS_T_WEAK_COMMA;
+        text = text == NULL ? part : CS_WEAK_SAY(words, joint, {"first", part}, {"second", text});
         later = line;
         said++;
     }

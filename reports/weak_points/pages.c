@@ -197,9 +197,7 @@ static void add_all_changes(const struct cs_weak_layout *layout)
             cs_doc_add(document, cs_advice_drawbacks(document->arena, it->advice), CS_INK_PLAIN, 0);
         }
     }
-    if (cs_doc_drop_if_empty(document)) {
-        document->count--; /* its title, too */
-    }
+    cs_doc_drop_titled_if_empty(document);
 }
 
 /* Paper has an overview of the single failures only: one of the pairs would repeat many pages. */

@@ -35,6 +35,10 @@ static void add_changes(const struct cs_weak_layout *layout, size_t from, size_t
     const struct cs_weak_summary *summary = layout->summary;
     for (size_t i = from; i < to; i++) {
         const struct cs_advice *advice = summary->changes[i].advice;
+        if (i > from && i >= summary->n_flaws && advice->kind == CS_ADVICE_NOT_SIMULATED &&
+            !advice->is_assessed) {
+            continue; /* --details has it */
+        }
         const char *worse = advice->kind == CS_ADVICE_NOT_SIMULATED
                                 ? cs_doc_fixed(layout->document, advice->is_assessed
                                                                      ? CS_T_WEAK_IS_ASSESSED

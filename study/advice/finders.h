@@ -108,6 +108,10 @@ const struct cs_service_target *cs_recording_target(const struct cs_evidence *e,
  * can miss. */
 bool cs_needs_fast_takeover(const struct cs_evidence *e, int component);
 
+/* How many kinds of takeover can exceed a limit for recording. A search finds the same remedies for
+ * limits with the same count. */
+int cs_takeovers_beyond(cs_time limit);
+
 /* Whether even a hot standby may be too slow for the recording server's target. */
 bool cs_needs_cards(const struct cs_evidence *e, int recorder);
 

@@ -427,6 +427,17 @@ const struct cs_service_target *cs_recording_target(const struct cs_evidence *e,
                                                       design->components[recorder].name));
 }
 
+static cs_time cold_takeover(void)
+{
+    return cs_dist_most(&cs_timings[CS_T_TAKEOVER_TIME].fallback);
+}
+
+int cs_takeovers_beyond(cs_time limit)
+{
+    return (limit < CS_HOT_TAKEOVER_MOST) + (limit < cold_takeover()) + (limit < CS_LONG_REPAIR);
+}
+
+/* In a search, `length` is one of those above, or beyond any limit. */
 static bool is_below(const struct cs_service_target *target, enum cs_failure_type type,
                      cs_time length)
 {
@@ -439,7 +450,7 @@ static bool is_below(const struct cs_service_target *target, enum cs_failure_typ
 bool cs_needs_fast_takeover(const struct cs_evidence *e, int component)
 {
     const cs_time with_failover = e->is_search ? CS_LONG_REPAIR : 5 * CS_MINUTE; /* assumed */
-    const cs_time cold = cs_dist_most(&cs_timings[CS_T_TAKEOVER_TIME].fallback);
+    const cs_time cold = cold_takeover();
     const struct cs_design *design = e->scenario->design;
     if (!is_recorder(design, component) ||
         design->components[component].recorder.hot_standby != CS_NONE) {

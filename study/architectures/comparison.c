@@ -8,7 +8,6 @@
 #include "study/advice/candidates.h"
 #include "study/architectures/outages.h"
 #include "study/architectures/ways.h"
-#include "study/evaluation/remembered.h"
 
 /* The service by which designs are compared, or all of its pool. */
 static struct cs_subject compared_subject(struct cs_arena *arena, const struct cs_sizing *sizing,
@@ -70,8 +69,7 @@ static bool complete(struct cs_arena *arena, struct cs_found_way *it,
     way->method = cs_method_option(evaluation);
     way->sizing = evaluation->sizing;
     struct cs_workers own = *workers;
-    own.memo = cs_memo_for(cs_memo_with_limits(evaluation->memo, it->cases.goals), "way %" PRIx64,
-                           cs_hash_text(way->service->subject));
+    own.memo = cs_memo_for(evaluation->memo, "way %" PRIx64, cs_hash_text(way->service->subject));
     way->patching_us = patching_of(arena, &it->built, own.memo);
     way->calm = cs_variant_story(
         arena, &(struct cs_variant){.scenario = evaluation->scenario, .until = CS_FIRST_FAULT});

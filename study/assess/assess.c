@@ -154,8 +154,9 @@ static const struct cs_goal_standing *judge_services(const struct cs_search *sea
         downtimes[s] = own_downtime(it->sizing, each.subjects[s].id);
     }
     cs_stand_in_years(&each, downtimes, judged.standings);
-    const struct cs_single_trial trial = {it->scenario, it->table, false,
-                                          &search->evaluator->plan.workers};
+    struct cs_workers workers = search->workers;
+    workers.memo = it->memo;
+    const struct cs_single_trial trial = {it->scenario, it->table, false, &workers};
     return cs_stand_in_failures(arena, &each, trial, judged) ? judged.standings : NULL;
 }
 

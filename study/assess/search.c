@@ -1,9 +1,11 @@
 /* Chooses by screening, confirms the choice, and corrects the screening by what that shows. */
 #include "study/assess/search.h"
 
+#include <inttypes.h>
 #include <math.h>
 
 #include "scenarios/check/check.h"
+#include "study/advice/finders.h"
 #include "study/assess/choice.h"
 #include "study/assess/progress.h"
 #include "study/assess/recipes.h"
@@ -38,6 +40,20 @@ static void restart(struct cs_search *search)
     set_limits(search);
 }
 
+/* A remedy takes a limit for data loss as it is, but one for outages only to choose a standby. */
+static struct cs_memo memo_of_remedies(struct cs_memo memo, const struct cs_goals *goals)
+{
+    for (const struct cs_goal *it = goals->list; it < goals->list + goals->count; it++) {
+        if (it->kind == CS_GOAL_DATA_LOSS) {
+            memo = cs_memo_for(memo, "loss %" PRId64, it->allowed);
+        } else if (it->kind == CS_GOAL_OUTAGE &&
+                   cs_client_of(goals->subjects[it->subject].services[0]) == CS_CLIENT_RECORDING) {
+            memo = cs_memo_for(memo, "takeovers %d", cs_takeovers_beyond(it->allowed));
+        }
+    }
+    return memo;
+}
+
 struct cs_search *cs_search_new(struct cs_arena *arena, const struct cs_evaluator *evaluator,
                                 const struct cs_upgrades *upgrades, cs_upgrade_set left_out)
 {
@@ -54,7 +70,7 @@ struct cs_search *cs_search_new(struct cs_arena *arena, const struct cs_evaluato
     search->serial = cs_serial_workers;
     search->serial.memo = search->workers.memo = cs_memo_of_design(evaluator->plan.workers.memo,
                                                                    upgrades->source, evaluator);
-    upgrades->recipes->made->memo = cs_memo_with_limits(search->workers.memo, &evaluator->goals);
+    upgrades->recipes->made->memo = memo_of_remedies(search->workers.memo, &evaluator->goals);
     cs_screening_begin(search, left_out);
     restart(search);
     return search;

@@ -49,6 +49,7 @@ static const struct cs_sizing *run_years(struct cs_arena *arena, const struct cs
         }
         cs_years_keep(memo, years);
     }
+    years->tally->has_other_limits = memo.key != 0; /* the table judges the present ones */
     return cs_campaign_size(arena, years->campaign, years->tally, false);
 }
 
@@ -118,8 +119,7 @@ static bool confirm_years(struct cs_arena *arena, const struct cs_evaluator *eva
         plan.is_method_given = true;
     }
     do {
-        it->sizing = run_years(arena, scenario, plan,
-                               cs_memo_with_limits(it->memo, &evaluator->goals), &it->years);
+        it->sizing = run_years(arena, scenario, plan, it->memo, &it->years);
         if (it->sizing == NULL) {
             return false;
         }
@@ -153,7 +153,7 @@ struct order {
     const struct cs_source *source;
     struct cs_changes changes;
     struct cs_effort effort;
-    struct cs_workers workers; /* their memo is for the changed design with its limits */
+    struct cs_workers workers; /* their memo is for the changed design */
     bool is_judged;            /* already, as to single failures */
 };
 
@@ -171,7 +171,7 @@ static bool simulate(const struct order *order, struct cs_evaluation *it)
     it->scenario = scenario;
     const unsigned types = order->is_judged ? 0 : cs_types_with_limits(goals);
     const struct cs_screening wanted = {effort.downtime == CS_BY_TABLE && it->causes == NULL,
-                                        effort.has_all_runs ? 0 : types, false};
+                                        effort.has_all_runs ? 0 : types, false, it->memo};
     if (wanted.has_downtime || wanted.types != 0) {
         it->table = cs_table_screen(arena, scenario, wanted);
     }
@@ -214,14 +214,14 @@ const struct cs_evaluation *cs_evaluate(struct cs_arena *arena,
     it->judged = cs_judged_new(arena, goals);
     const struct cs_memo memo = cs_memo_with_changes(workers->memo, changes);
     it->memo = memo;
-    order.workers.memo = cs_memo_with_limits(memo, goals);
+    order.workers.memo = memo;
     /* A confirmation needs its table and its years, which are kept where they are made. */
     const bool is_screening = effort.downtime != CS_BY_YEARS;
     const struct cs_memo none = {0};
     const struct cs_memo of_causes = cs_memo_for(is_screening ? memo : none, "causes %d %u",
                                                  (int)effort.downtime, (unsigned)effort.years);
-    const struct cs_memo of_judged = cs_memo_for(is_screening ? order.workers.memo : none,
-                                                 "judged %d", effort.has_all_runs);
+    const struct cs_memo of_judged = cs_memo_for(
+        is_screening ? cs_memo_with_limits(memo, goals) : none, "judged %d", effort.has_all_runs);
     it->causes = cs_causes_recall(of_causes, arena, goals);
     order.is_judged = cs_judged_recall(of_judged, arena, goals, it->judged);
     if (it->causes == NULL || !order.is_judged) {

@@ -23,6 +23,21 @@ static void add_shape(const cJSON *value, struct cs_text *out)
     cs_text_puts(out, ")");
 }
 
+/* Servers and workstations with equal targets are simulated as one class. */
+static void add_equal_goals(const struct cs_goals *goals, struct cs_text *out)
+{
+    for (const struct cs_goal *it = goals->list; it < goals->list + goals->count; it++) {
+        const struct cs_goal *first = goals->list;
+        while (first->kind != it->kind || first->given != it->given ||
+               first->allowed != it->allowed ||
+               cs_client_of(goals->subjects[first->subject].services[0]) !=
+                   cs_client_of(goals->subjects[it->subject].services[0])) {
+            first++;
+        }
+        cs_text_printf(out, "=%d %u", (int)(first - goals->list), it->types);
+    }
+}
+
 struct cs_memo cs_memo_of_design(struct cs_memo memo, const struct cs_source *source,
                                  const struct cs_evaluator *evaluator)
 {
@@ -45,6 +60,7 @@ struct cs_memo cs_memo_of_design(struct cs_memo memo, const struct cs_source *so
         cs_text_printf(&text, "|%s %zu", evaluator->goals.subjects[s].id,
                        evaluator->goals.subjects[s].n_services);
     }
+    add_equal_goals(&evaluator->goals, &text);
     memo.key = cs_hash_text(text.bytes);
     cs_text_free(&text);
     cs_json_free(json);

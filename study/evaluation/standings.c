@@ -188,9 +188,8 @@ static const struct cs_weak_service *most_missed(const struct cs_weak_search *se
 static struct mark mark_of(const struct cs_weak_failure *failure, const struct cs_subject *subject,
                            const struct cs_goal *goal)
 {
-    const struct mark none = {.title = failure->title,
-                              .type = failure->planned ? CS_AFTER_MAINTENANCE : failure->after,
-                              .count = failure->stands_for};
+    const struct mark none = {
+        .title = failure->title, .type = cs_judged_type(failure), .count = failure->stands_for};
     struct mark worst = none;
     double per_year = 0.0;
     for (size_t place = 0; place < failure->n_outages; place++) {
@@ -315,13 +314,12 @@ static const char *operators_lost(const struct cs_weak_search *search,
     return NULL;
 }
 
-/* Live video goes on without storage, and cameras that are off with their site don't count. */
+/* Cameras that are off with their site don't count. */
 static void count_dark_servers(const struct cs_weak_search *search, size_t place, cs_time limit,
                                struct cs_single_standing *standing)
 {
     const struct cs_weak_failure *failure = &search->failures[place];
-    if (standing->result != CS_TARGET_MET ||
-        search->singles[place].failure->fault.steps->verb == CS_V_FAIL_VIDEO_STORAGE) {
+    if (standing->result != CS_TARGET_MET || failure->spares_live_video) {
         return;
     }
     size_t dark = 0;
@@ -340,8 +338,7 @@ static void find_partial_video(const struct cs_weak_search *search, const struct
                                struct cs_goal_standing *standing)
 {
     for (size_t i = 0; goal->allowed > 0 && i < search->count; i++) {
-        const enum cs_failure_type type = search->failures[i].planned ? CS_AFTER_MAINTENANCE
-                                                                      : search->failures[i].after;
+        const enum cs_failure_type type = cs_judged_type(&search->failures[i]);
         if ((goal->types >> type & 1) != 0) {
             count_dark_servers(search, i, goal->allowed, &standing->all);
             count_dark_servers(search, i, goal->allowed, &standing->after[type]);
@@ -453,11 +450,13 @@ bool cs_stand_in_failures(struct cs_arena *arena, const struct cs_goals *goals,
     if (types != 0) {
         const struct cs_scenario *scenario = cs_with_loss_as_outage(arena, trial.scenario);
         struct cs_workers workers = *trial.workers;
-        workers.memo = cs_memo_for(workers.memo, "unstored");
-        const struct cs_weak_search *search =
-            trial.is_screened
-                ? cs_table_screen(arena, scenario, (struct cs_screening){.types = types})
-                : cs_weak_search_some(arena, scenario, &workers, types);
+        const struct cs_screening wanted = {.types = types,
+                                            .memo = cs_memo_for(workers.memo, "unstored")};
+        workers.memo = wanted.memo;
+        const struct cs_weak_search *search = trial.is_screened
+                                                  ? cs_table_screen(arena, scenario, wanted)
+                                                  : cs_weak_search_some(arena, scenario, &workers,
+                                                                        types);
         if (search == NULL) {
             return false;
         }

@@ -106,7 +106,8 @@ struct cs_weak_failure {
     const char *part;           /* the name of what fails; NULL: several things do */
     const char *group;          /* of the heat map: "Cluster1", "Storage", "SQL Server" */
     bool planned;
-    bool passes; /* it is known to need no repair */
+    bool passes;            /* it is known to need no repair */
+    bool spares_live_video; /* of the servers whose recording it stops */
     enum cs_failure_type after;
     int lost_domain;   /* the place among the fault domains of one that loses power; CS_NONE */
     size_t stands_for; /* 1, or more for identical recording servers; 0: another stands for it */

@@ -11,15 +11,49 @@ struct search {
     struct cs_sizing_settings found;
 };
 
-static bool is_left_out(const char *path, const char *key)
+/* A member, and the nearest thing around it that has a name. Both are NULL for the whole design. */
+struct member {
+    const char *key, *owner;
+};
+
+static const char *in_words(const char *key)
+{
+    static const char *const parts[][2] = {
+        {"SqlServer", "SQL Server"},
+        {"FaultDomains", "Fault domains"},
+        {"AvailabilityGroups", "Availability groups"},
+        {"ManagementServerFailover", "Management Server Failover"}};
+    for (size_t i = 0; i < CS_LEN(parts); i++) {
+        if (strcmp(key, parts[i][0]) == 0) {
+            return parts[i][1];
+        }
+    }
+    return key;
+}
+
+/* "Fault domains", "RestartDelay (App Service)" */
+static const char *title_of(struct cs_arena *arena, struct member member)
+{
+    return member.owner == NULL
+               ? cs_arena_printf(arena, "%s", in_words(member.key))
+               : cs_arena_printf(arena, "%s (%s)", in_words(member.key), in_words(member.owner));
+}
+
+static bool is_left_out(struct member parent, const char *key)
 {
     static const char *const roots[] = {"$schema",    "Title", "Targets", "Costs",
                                         "Assessment", "Nodes", "Failures"};
     bool is = strcmp(key, "Description") == 0;
-    for (size_t i = 0; path[0] == '\0' && i < CS_LEN(roots); i++) {
+    for (size_t i = 0; parent.key == NULL && i < CS_LEN(roots); i++) {
         is = is || strcmp(key, roots[i]) == 0;
     }
     return is;
+}
+
+static const char *name_of(const cJSON *element)
+{
+    const cJSON *own = cJSON_IsObject(element) ? cs_json_member(element, "Name") : element;
+    return cJSON_GetStringValue(own != NULL ? own : cs_json_member(element, "Node"));
 }
 
 /* "N1, N2"; NULL if the list is long, or an element has no name. */
@@ -28,8 +62,7 @@ static const char *names_in(struct cs_arena *arena, const cJSON *list)
     enum { LONGEST = 50 }; /* bytes */
     const char *names = NULL;
     for (const cJSON *it = list->child; it != NULL; it = it->next) {
-        const cJSON *own = cJSON_IsObject(it) ? cs_json_member(it, "Name") : it;
-        const char *name = cJSON_GetStringValue(own != NULL ? own : cs_json_member(it, "Node"));
+        const char *name = name_of(it);
         if (name == NULL || strlen(name) + (names == NULL ? 0 : strlen(names)) > LONGEST) {
             return NULL;
         }
@@ -58,53 +91,47 @@ static struct cs_sizing_setting_value value_of(struct cs_arena *arena, const cJS
     return (struct cs_sizing_setting_value){.form = CS_SETTING_TEXT, .text = text};
 }
 
-static void compare(struct search *s, const char *path, const cJSON *one, const cJSON *other);
+static void compare(struct search *s, struct member member, const cJSON *one, const cJSON *other);
 
-static void compare_members(struct search *s, const char *path, const cJSON *one,
+static void compare_members(struct search *s, struct member member, const cJSON *one,
                             const cJSON *other)
 {
     for (int side = 0; side < 2; side++) {
         for (const cJSON *it = (side == 0 ? one : other)->child; it != NULL; it = it->next) {
             const cJSON *first = cs_json_member(one, it->string);
-            if ((side == 0 || first == NULL) && !is_left_out(path, it->string)) {
-                compare(s,
-                        cs_arena_printf(s->arena, "%s%s%s", path, path[0] == '\0' ? "" : ".",
-                                        it->string),
-                        first, cs_json_member(other, it->string));
+            if ((side == 0 || first == NULL) && !is_left_out(member, it->string)) {
+                compare(
+                    s,
+                    (struct member){it->string, member.owner != NULL ? member.owner : member.key},
+                    first, cs_json_member(other, it->string));
             }
         }
     }
 }
 
 /* Of two lists of the same length. */
-static void compare_elements(struct search *s, const char *path, const cJSON *one,
+static void compare_elements(struct search *s, struct member member, const cJSON *one,
                              const cJSON *other)
 {
-    int place = 0;
     for (const cJSON *a = one->child, *b = other->child; a != NULL; a = a->next, b = b->next) {
-        const char *name = cJSON_IsObject(a) ? cJSON_GetStringValue(cs_json_member(a, "Name"))
-                                             : NULL;
-        compare(s,
-                name != NULL ? cs_arena_printf(s->arena, "%s[%s]", path, name)
-                             : cs_arena_printf(s->arena, "%s[%d]", path, place),
-                a, b);
-        place++;
+        const char *name = cJSON_IsObject(a) ? name_of(a) : NULL;
+        compare(s, (struct member){member.key, name != NULL ? name : member.owner}, a, b);
     }
 }
 
-static void compare(struct search *s, const char *path, const cJSON *one, const cJSON *other)
+static void compare(struct search *s, struct member member, const cJSON *one, const cJSON *other)
 {
-    const struct cs_sizing_setting it = {path,
-                                         {value_of(s->arena, one), value_of(s->arena, other)}};
+    struct cs_sizing_setting it = {NULL, {value_of(s->arena, one), value_of(s->arena, other)}};
     const struct cs_sizing_setting_value *a = &it.values[0], *b = &it.values[1];
     const bool is_alike = a->form == b->form && a->count == b->count;
     const bool is_part = a->form > CS_SETTING_TEXT || b->form > CS_SETTING_TEXT;
     if (is_alike && a->form == CS_SETTING_OBJECT) {
-        compare_members(s, path, one, other);
+        compare_members(s, member, one, other);
     } else if (is_alike && a->form == CS_SETTING_LIST) {
-        compare_elements(s, path, one, other);
+        compare_elements(s, member, one, other);
     } else if (is_part == s->of_parts && !(is_alike && cs_same_text(a->text, b->text))) {
         if (s->found.count < CS_SIZING_SETTINGS) {
+            it.title = title_of(s->arena, member);
             s->found.list[s->found.count] = it;
         }
         s->found.count++;
@@ -124,9 +151,9 @@ struct cs_sizing_settings cs_settings_that_differ(struct cs_arena *arena,
     struct cs_json *json = cs_json_new(arena);
     const cJSON *one = cs_json_restore(json, saved[0], cs_source_path(first));
     const cJSON *two = cs_json_restore(json, saved[1], cs_source_path(other));
-    compare(&s, "", one, two);
+    compare(&s, (struct member){0}, one, two);
     s.of_parts = false;
-    compare(&s, "", one, two);
+    compare(&s, (struct member){0}, one, two);
     cs_json_free(json);
     return s.found;
 }

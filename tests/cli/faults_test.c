@@ -262,13 +262,13 @@ Test(faults, that_are_left_out_are_named_by_each_result)
          "network of their own.\nAt risk: The network cable of REC2 is still unplugged.\n"},
         {"@ campaign " TWO_NODES " --years 2 --width 400", "failures without a rate are not incl"},
         {"@ campaign " TWO_NODES " --years 2 --details --width 400",
-         "how often they happen:\n  Failure "},
+         "which have no rate:\n  Failure "},
         {"@ campaign " TWO_NODES " --years 2 --details --width 400 | tr -s ' '",
          "Unresponsive node; Cluster service hang; Network traffic blocked Cluster1, Cluster2\n"},
         {"@ campaign " TWO_NODES " --years 2 --json --set " PAUSES,
          "\"failuresWithoutRate\":[\"HangClusterService Cluster1\","},
         {"@ compare " TWO_NODES " --with " PAUSES " --years 2 --details --width 400",
-         "these failures in at least one design, because"},
+         "which have no rate in at least one design"},
     };
     for (size_t i = 0; i < CS_LEN(cases); i++) {
         struct outcome *outcome = shell(cases[i].command);

@@ -160,9 +160,46 @@ Test(misreading, a_limit_for_video_counts_the_servers_that_stay_dark)
            "jq '[.. | .serversWithoutVideo? // empty] | max'; done",
            "2\n0\n");
     expect(INIT DARK
-           "--force >o; @ assess d.json --years 20 --forbid architecture --width 900 | "
+           "--force >o; @ assess d.json --set Targets.Recording=null --years 20 --forbid "
+           "architecture --width 900 | "
            "grep -c -e 'Met only for some cameras: up to 2' -e '^Some cameras stay without'",
            "2\n");
+}
+
+Test(misreading, a_new_design_with_a_limit_for_video_gets_standbys_for_all_cameras)
+{
+    expect(INIT DARK
+           ">o; @ assess d.json --years 20 --forbid architecture --save e.json >o; echo $?; "
+           "@ weak-points e.json --single-only --json | "
+           "jq '[.. | .serversWithoutVideo? // empty] | max'",
+           "1\n0\n");
+    expect(INIT DARK "--target Recording=1h >o; jq -c .Targets.Recording d.json",
+           "{\"LongestOutage\":\"1h\"}\n");
+    expect(INIT "--sites 2 --recording-servers 2 --local-cameras "
+                "--target 'Live and playback=site 1h, server 5m, 99%' >o; "
+                "jq -c .Targets.Recording d.json",
+           "{\"Node\":\"5m\"}\n");
+}
+
+#define LONG_DELAY "'Groups[App].Resources[App Service].RestartDelay=600000'"
+
+/* The operator comes within the delay about half of the time. */
+Test(misreading, an_operator_shortens_an_outage_that_would_pass)
+{
+    expect("@ init design d.json --target App=10m >o; "
+           "@ weak-points d.json --single-only --json --set " LONG_DELAY " | jq -c '.failures[] | "
+           "select(.name == \"KillService App Service\") | .outages[0] | "
+           "[.missed, (.downtimePerYear_us / 6e7 | floor)]'",
+           "[true,8]\n");
+}
+
+Test(misreading, a_comparison_names_settings_without_paths_and_has_one_list_of_omissions)
+{
+    expect(
+        "@ init design d.json >o; jq '.Groups[0].Resources[2].RestartDelay = 9000' d.json >e.json; "
+        "@ compare d.json e.json --years 20 --report r.md " FIND
+        "-e 'RestartDelay (App Service)' -e 'Planned cluster update'",
+        "RestartDelay (App Service)\nPlanned cluster update\n");
 }
 
 Test(misreading, without_a_camera_network_no_network_failure_tests_recording)

@@ -48,10 +48,13 @@ test('a design is compared with its earlier state alone, and targets count as gi
         assert.deepEqual(await comparison.getByRole('option').allTextContents(),
             ['Choose a design', 'Before the last change']);
         await comparison.getByLabel('Compare with').selectOption('Before the last change');
-        await comparison.getByRole('rowheader', { name: 'Recording (each of 5 servers)', exact: true }).waitFor();
+        await comparison.getByRole('rowheader', { name: 'Recording (each of 5 servers)', exact: true })
+            .first().waitFor();
         assert.deepEqual(await comparison.getByRole('table').first().getByRole('columnheader').allTextContents(),
-            ['Service', 'A: This design', 'B: Before the last change', 'B against A']);
-        const causes = await comparison.getByRole('term').allTextContents();
+            ['Downtime per year', 'Design A', 'Design B', 'B against A']);
+        const causes = await comparison.getByRole('table').filter({ hasText: /^Cause/ })
+            .getByRole('rowheader').allTextContents();
+        assert.ok(causes.length > 0);
         assert.equal(new Set(causes).size, causes.length, causes.join());
     }, { ...EARLY, fragment: '#design' }));
 

@@ -17,7 +17,9 @@ async function compiled(args, design, memo) {
     program.FS.writeFile('d.json', JSON.stringify(design));
     program.callMain(args);
     process.exitCode = 0; // Emscripten sets it to the program's
-    return JSON.parse(out.join('\n'));
+    const result = JSON.parse(out.join('\n'));
+    // The page shows no campaign of a comparison. With a memo, those leave limits untested.
+    return args[0] === 'compare' ? [result.architectures, program.FS.readFile('r.md', { encoding: 'utf8' })] : result;
 }
 
 const priced = { ...DESIGN, Costs: { mirror: 'EUR 18,000', node: 'EUR 9,000' } };
@@ -25,11 +27,12 @@ const CHANGED = {
     price: priced,
     budget: { ...priced, Assessment: { Budget: 'EUR 10,000' } },
     limit: { ...DESIGN, Targets: { 'Log in': { Availability: 99.99, Storage: '1m' } } },
+    looser: { ...DESIGN, Targets: { 'Log in': { Availability: 99.98, Storage: '20m' } } },
     rate: { ...DESIGN, Failures: { ServerHardware: { Every: 'exponential(1y)' } } },
 };
 
 async function check(command, option) {
-    const args = [command, 'd.json', '--json', option, '--years', '50'];
+    const args = [command, 'd.json', '--json', option, '--years', '50', ...(command === 'compare' ? ['--report', 'r.md'] : [])];
     const memo = new Map();
     await compiled(args, DESIGN, memo);
     const first = memo.size;

@@ -39,7 +39,7 @@ const withFewYears = args => (args.includes('--architectures') ? [...args, '--ye
 test('architectures are compared as on the command line, saved, and opened', () => opening(async page => {
     const { architectures: { blocks, ways } } =
         await told('compare', design, '--architectures', '--years', '20');
-    await page.locator('.blocks .gauge').first().waitFor();
+    await page.locator('.blocks .spread').first().waitFor();
     assert.deepEqual(await blockCells(page), cellsOf(blocks));
     const pair = ways.find(({ id }) => id === 'failover-pair');
     await click(page, 'Save the comparison');

@@ -200,7 +200,7 @@ Test(weak_report, the_first_screen_has_the_worst_of_each_list_and_what_to_change
 {
     static const char *const parts[] = {
         "Worst single failure: N0 loses power.\n",
-        "This interrupts log-in until repair, and affects 1 more service. No node can take over.",
+        "This interrupts log-in until repair. It affects 1 more service. No node can take over.",
         "the design has no outage target",
         "Single failures (5 of 6)",
         "1 h 52 min",

@@ -5,8 +5,7 @@ import { useUpgrades } from '../assessment/use-upgrades';
 import { Wishes } from '../assessment/wishes';
 import { Progress } from '../availability/progress';
 import type { ArchitecturesResult, ArchitecturesScreen } from '../availability/screen';
-import { useEstimate } from '../availability/use-estimate';
-import { YEARS } from '../availability/years';
+import { OWN_YEARS, useEstimate } from '../availability/use-estimate';
 import { Blocks } from '../parts/blocks';
 import { ErrorNote } from '../parts/error-note';
 import { OpenDesign } from '../parts/open-design';
@@ -43,7 +42,7 @@ function Comparison(view: View) {
     const files = useMemo(() => ({ [DESIGN_FILE]: fileOf(scenario.design) }), [scenario.design]);
     const forbidding = question ? forbiddingArgs(question) : [];
     const args = ['compare', DESIGN_FILE, '--architectures', ...forbidding];
-    const steps = question ? [YEARS] : [];
+    const steps = question ? [OWN_YEARS] : [];
     const estimate = useEstimate<ArchitecturesScreen>(program, 'architectures', args, files, steps);
     const error = wishes.error ?? estimate.error;
     const result = estimate.screen?.architectures;

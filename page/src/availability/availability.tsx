@@ -47,7 +47,7 @@ export function Availability(view: View) {
                         <Figure service={screen.service} />
                         <Target {...view} id={screen.service.id} />
                         <Services screen={screen} />
-                        <Limits limits={screen.limits} headings={['Result']} />
+                        <Limits limits={screen.limits} />
                     </div>
                     <div>
                         <Causes screen={screen} />

@@ -1,33 +1,23 @@
 import type { Limits as Rows } from './screen';
 
-interface Props {
-    readonly limits: Rows | undefined;
-    /** Of the columns with results: one for a campaign, two for a comparison. */
-    readonly headings: readonly string[];
-}
-
 /** Targets that have no place in the table of downtimes, each with its verdict. */
-export function Limits({ limits, headings }: Props) {
+export function Limits({ limits }: { readonly limits: Rows | undefined }) {
     return limits?.rows.length ? (
         <section class="limits" aria-label="Targets">
             <table>
                 <thead>
                     <tr>
-                        {['Target', ...headings].map((heading) => (
-                            <th key={heading} scope="col">
-                                {heading}
-                            </th>
-                        ))}
+                        <th scope="col">Target</th>
+                        <th scope="col">Result</th>
                     </tr>
                 </thead>
                 <tbody>
-                    {limits.rows.map(({ name, target, result, tone, otherResult, otherTone }) => (
+                    {limits.rows.map(({ name, target, result, tone }) => (
                         <tr key={name + target}>
                             <th scope="row">
                                 {name}: {target}
                             </th>
                             <td class={`result ${tone}`}>{result}</td>
-                            {otherTone && <td class={`result ${otherTone}`}>{otherResult}</td>}
                         </tr>
                     ))}
                 </tbody>

@@ -1,5 +1,5 @@
 import { CancelButton } from '../parts/cancel-button';
-import type { EstimateState } from './use-estimate';
+import { type EstimateState, OWN_YEARS } from './use-estimate';
 
 interface Props {
     readonly estimate: EstimateState<unknown>;
@@ -11,12 +11,13 @@ interface Props {
 export function Progress({ estimate, basis }: Props) {
     const { isRunning, isPreliminary, shownYears, years, part, cancel, resume } = estimate;
     const stopped = shownYears > 0 ? basis : isPreliminary && 'It is of the design before.';
+    const length = years === OWN_YEARS ? '' : ` ${years.toLocaleString('en')} years`;
     return (
         <div class="progress">
             {isRunning && <progress value={part} aria-label="Simulation" />}
             <span>
                 {isPreliminary && (shownYears > 0 || !isRunning) && 'Preliminary result. '}
-                {isRunning ? `Simulating ${years.toLocaleString('en')} years …` : stopped}
+                {isRunning ? `Simulating${length} …` : stopped}
             </span>
             {(isRunning || resume) && (
                 <CancelButton

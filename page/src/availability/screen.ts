@@ -30,7 +30,6 @@ export interface Limits {
         readonly result: string;
         readonly tone: Tone;
         /** In a comparison: of the other design. */
-        readonly otherResult?: string;
         readonly otherTone?: Tone;
     }[];
     readonly leftOut: string | null;
@@ -88,33 +87,13 @@ export interface PairRow {
     readonly tone: Tone;
 }
 
-export interface PairCause {
-    readonly title: string;
-    readonly first: string;
-    readonly firstPart: number;
-    readonly other: string;
-    readonly otherPart: number;
-}
-
 /** Only the verdict is there if the designs have nothing in common. */
 export interface ComparisonScreen extends Screen {
-    readonly name?: string;
-    readonly unit?: string;
-    readonly table?: readonly PairRow[];
     /** The targets as they were given, the one that the verdict is about first. */
     readonly subjects?: readonly PairRow[];
-    readonly notCompared?: string | null;
     readonly targets?: Limits;
-    /** The plausible ranges. */
     readonly blocks?: readonly Block[];
-    readonly causes?: readonly PairCause[];
-    readonly recommendations?: readonly {
-        readonly title: string;
-        readonly effect: string;
-        readonly note: string;
-    }[];
     readonly warnings?: readonly string[];
-    readonly basis?: readonly string[];
 }
 
 export interface ArchitecturesResult {

@@ -41,6 +41,9 @@ function read({ out, err }: Output): Result<unknown> {
     return { screen: screen && { ...screen, architectures, inputs }, error: undefined };
 }
 
+/** A step in which the command chooses its years, and adds more while a verdict is open. */
+export const OWN_YEARS = Infinity;
+
 /** Commands of one `kind` replace each other. The `steps` are years, the fewest first. */
 export function useEstimate<Screen>(
     program: Program,
@@ -71,8 +74,7 @@ export function useEstimate<Screen>(
                 setProgress({ key, part });
             }
         };
-        // Architectures get more years while a verdict is open, as the assessment does.
-        const length = args.includes('--architectures') ? [] : ['--years', String(years)];
+        const length = years === OWN_YEARS ? [] : ['--years', String(years)];
         const command = [...args, ...length, '--json'];
         program.run(command, files, { kind, onProgress }).then(
             (output) => {

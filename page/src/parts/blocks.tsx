@@ -35,7 +35,7 @@ const percent = (thousandths: number) => `${thousandths / 10}%`;
 
 function Bar({ at, low, high, target }: Gauge) {
     return (
-        <span class="gauge" aria-hidden="true">
+        <span class="spread" aria-hidden="true">
             <i style={{ left: percent(low), width: percent(high - low) }} />
             <b style={{ left: percent(at) }} />
             {target !== undefined && <u style={{ left: percent(target) }} />}

@@ -88,7 +88,7 @@ async function run(module: WebAssembly.Module, command: Command): Promise<Output
     const { args, files, mounted } = command;
     const snapshot = command.snapshot && (await unpacked(command.snapshot));
     const left: Left = { out: [], err: [], snapshots: [], memo: command.memo };
-    const known = command.memo?.size ?? 0;
+    const known = new Map(command.memo);
     const program = await instantiate(module, snapshot, left);
     const { FS } = program;
     FS.mkdir(FOLDER);
@@ -124,7 +124,7 @@ async function run(module: WebAssembly.Module, command: Command): Promise<Output
     }
     const { out, err } = left;
     const snapshots = Object.fromEntries(await Promise.all(left.snapshots));
-    const memo = new Map([...(left.memo ?? [])].slice(known));
+    const memo = new Map([...(left.memo ?? [])].filter(([key, value]) => known.get(key) !== value));
     return { status, out: lines(out), err: lines(err), files: written, bytes, snapshots, memo };
 }
 

@@ -114,25 +114,8 @@ static void tell_causes(struct cs_document *document, const struct cs_campaign_s
     }
 }
 
-/* Missed targets, and those of them that only overlapping failures miss. */
-struct misses {
-    size_t count, by_overlaps;
-};
-
-static struct misses count_misses(const struct cs_sizing *sizing)
-{
-    struct misses misses = {0};
-    for (size_t i = 0; i < sizing->n_services; i++) {
-        for (enum cs_sizing_target_kind kind = 0; kind < CS_SIZING_TARGET_KINDS; kind++) {
-            misses.count += cs_target_standing(&sizing->services[i], kind) == CS_STANDING_MISSED;
-            misses.by_overlaps += cs_is_missed_by_overlaps(&sizing->services[i], kind);
-        }
-    }
-    return misses;
-}
-
 /* The first ones; the appendix has all. */
-static void tell_advice(struct cs_document *document, struct misses misses,
+static void tell_advice(struct cs_document *document, const struct cs_campaign_summary *summary,
                         const struct cs_advice_list *advice)
 {
     cs_summary_section(document, "advice", cs_doc_fixed(document, CS_T_ADVICE),
@@ -140,9 +123,9 @@ static void tell_advice(struct cs_document *document, struct misses misses,
     cs_doc_recommendations(document);
     for (size_t i = 0; i < advice->count && i < CS_MOST_RECOMMENDATIONS; i++) {
         cs_doc_add(document, advice->list[i].title, CS_INK_BOLD, 0);
-        const bool names_targets = misses.count > misses.by_overlaps || advice->list[i].fixes > 0;
+        const bool names_targets = summary->is_missed_alone || advice->list[i].fixes > 0;
         cs_tell_cell(document, cs_doc_advice_effect(document, &advice->list[i],
-                                                    names_targets ? misses.count : 0));
+                                                    names_targets ? summary->n_missed : 0));
         cs_doc_add(document, advice->list[i].drawback, CS_INK_FAINT, 0);
     }
 }
@@ -158,10 +141,9 @@ void cs_tell_campaign_summary(struct cs_document *document,
     cs_doc_section(document, "uncertainty", CS_T_FRONT_UNCERTAINTY);
     cs_tell_optional(document, CS_INK_PLAIN, summary->doubt.paragraph);
     cs_tell_optional(document, CS_INK_PLAIN, summary->statistics);
-    const struct misses misses = count_misses(summary->sizing);
     if (advice != NULL && advice->count > 0) {
-        tell_advice(document, misses, advice);
-    } else if (document->is_screen && misses.count > misses.by_overlaps) {
+        tell_advice(document, summary, advice);
+    } else if (document->is_screen && summary->is_missed_alone) {
         cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_FRONT_ASK_ASSESS));
     }
     cs_doc_text(document, CS_INK_FAINT, summary->basis);

@@ -295,6 +295,8 @@ void cs_judge_campaign(const struct cs_document *words, struct cs_campaign_summa
     }
     summary->service = score.first.service;
     summary->n_targets = score.total;
+    summary->n_missed = score.of[CS_STANDING_MISSED];
+    summary->is_missed_alone = summary->n_missed > score.by_overlaps;
     summary->score = say_score(words, &score);
     summary->verdict = (struct cs_sizing_verdict){
         say_headline(words, sizing, &score.first), say_sentences(words, sizing, &score),

@@ -128,11 +128,13 @@ static struct cause *find_causes(const struct cs_document *words,
     return causes;
 }
 
-/* The causes that get a row, and one for all others. `least` is the smallest change worth one. */
+/* The causes that get a row, and one for all others. `least` is the smallest change worth one, and
+ * a second a year the least downtime. */
 static size_t count_rows(const struct cause *causes, size_t count, double least)
 {
     size_t shown = 0;
-    while (shown < count && shown < MOST_CAUSES && change_of(&causes[shown]) >= least) {
+    while (shown < count && shown < MOST_CAUSES && change_of(&causes[shown]) >= least &&
+           (shown == 0 || fmax(causes[shown].us[0], causes[shown].us[1]) >= (double)CS_SECOND)) {
         shown++;
     }
     return shown + 1 < count ? shown + 1 : count;

@@ -21,9 +21,7 @@ static bool differ_in_target(const struct cs_sizing_comparison *comparison, cons
                                                              subject);
         const struct cs_sizing_service *rival = cs_sizing_find(comparison->designs[i % count],
                                                                subject);
-        for (enum cs_sizing_target_kind kind = 0; kind < CS_SIZING_TARGET_KINDS; kind++) {
-            differ |= cs_wins_target(own, rival, kind);
-        }
+        differ = cs_wins_any_target(own, rival);
     }
     return differ;
 }

@@ -86,8 +86,10 @@ static void tell_services(struct cs_document *document, const struct cs_comparis
     }
     const struct cs_downtime_scale scale = cs_downtime_scale_to(document->arena, most);
     cs_summary_section(document, "services", cs_doc_fixed(document, CS_T_FRONT_SERVICES),
-                       CS_SAID(document, CS_T_FRONT_DOTS, {"unit", summary->unit},
-                               {"one", pair->letters[0]}, {"other", pair->letters[1]}));
+                       document->is_screen
+                           ? summary->unit
+                           : CS_SAID(document, CS_T_FRONT_DOTS, {"unit", summary->unit},
+                                     {"one", pair->letters[0]}, {"other", pair->letters[1]}));
     cs_doc_table(document, NULL, columns, CS_LEN(columns) - document->is_screen);
     cs_doc_set_ticks(document, scale.ticks, scale.count);
     for (size_t i = 0; i < rows->count; i++) {

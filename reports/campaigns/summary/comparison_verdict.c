@@ -25,9 +25,7 @@ static bool wins_target(const struct cs_sizing_comparison *comparison, size_t on
         const char *subject = comparison->differences[i].subject;
         const struct cs_sizing_service *own = cs_sizing_find(comparison->designs[one], subject);
         const struct cs_sizing_service *rival = cs_sizing_find(comparison->designs[other], subject);
-        for (enum cs_sizing_target_kind kind = 0; kind < CS_SIZING_TARGET_KINDS; kind++) {
-            wins |= cs_wins_target(own, rival, kind);
-        }
+        wins = cs_wins_any_target(own, rival);
     }
     return wins;
 }

@@ -139,7 +139,7 @@ static void add_settings(const struct cs_document *words, struct cs_comparison_s
     for (size_t i = 0; i < all->count && i < CS_SIZING_SETTINGS; i++) {
         const struct cs_sizing_setting *one = &all->list[i];
         const struct cs_fact_row row = {
-            one->path, {say_setting(words, &one->values[0]), say_setting(words, &one->values[1])}};
+            one->title, {say_setting(words, &one->values[0]), say_setting(words, &one->values[1])}};
         if (summary->n_facts < MOST_FACTS && cs_paper_columns(row.title) <= LONGEST &&
             cs_paper_columns(row.values[0]) <= LONGEST &&
             cs_paper_columns(row.values[1]) <= LONGEST) {
@@ -237,9 +237,10 @@ static const struct cs_sizing_guess *find_widest(const struct cs_pair *pair,
 static const char *say_end(const struct cs_document *words, double us)
 {
     const double two_years = 2.0 * (double)CS_YEAR;
-    return us < two_years ? cs_say_roughly(words->arena, us)
-                          : cs_say_length(words->arena, words->cover->language,
-                                          round(us / (double)CS_YEAR) * (double)CS_YEAR);
+    return us < two_years && fabs(us - (double)CS_YEAR) > (double)CS_DAY
+               ? cs_say_roughly(words->arena, us)
+               : cs_say_length(words->arena, words->cover->language,
+                               round(us / (double)CS_YEAR) * (double)CS_YEAR);
 }
 
 static struct cs_dependency describe(const struct cs_document *words, const struct cs_pair *pair,

@@ -306,12 +306,12 @@ void cs_comparison_screen_json(struct cs_text *out, const struct cs_sizing_compa
         put_pair(out, words, summary);
         put_targets(out, "targets", &summary->targets, 2);
         put_advice(out, words->arena, summary);
-        const struct cs_range_row *ranges = cs_comparison_ranges(words->arena, summary);
-        if (ranges != NULL) {
-            struct cs_document picture = cs_draft(words);
-            cs_tell_ranges(&picture, ranges, summary->n_designs);
-            cs_document_json(out, &picture);
-        }
+        struct cs_document blocks = cs_draft(words);
+        blocks.is_screen = true;
+        cs_tell_comparison_summary(&blocks, summary);
+        blocks.is_screen = false;
+        cs_tell_comparison_reasons(&blocks, summary);
+        cs_document_json(out, &blocks);
         put_notes(out, &summary->warnings, summary->basis);
     }
     cs_text_puts(out, "}");

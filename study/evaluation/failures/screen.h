@@ -9,6 +9,7 @@ struct cs_screening {
     bool has_downtime; /* `downtime_per_year` of the failures that have a rate */
     unsigned types;    /* 1 << t for each type of failure whose outages are compared with limits */
     bool may_give_up;  /* at a failure after which the design never comes to rest */
+    struct cs_memo memo; /* for the design, whatever its limits are */
 };
 
 /* Its rows have only the services that are asked about, and only the figures that are wanted. It is

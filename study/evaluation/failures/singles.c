@@ -172,6 +172,20 @@ static void walk_alone(struct cs_memo_walk *walk, void *result)
     }
 }
 
+/* Gives recalled outages the present limits. False if that can change a result. */
+static bool take_limits(const struct alone *alone)
+{
+    bool fits = true;
+    for (struct cs_weak_outage *it = alone->outages;
+         !alone->failure.planned && it < alone->outages + alone->failure.n_outages; it++) {
+        const cs_time limit = cs_limit_after(alone->search, it->service, &alone->failure);
+        fits &= limit == it->limit ||
+                (!it->lasts && it->longest <= limit && it->longest <= it->limit);
+        it->limit = limit;
+    }
+    return fits;
+}
+
 /* ---- All failures ---- */
 
 struct jobs {
@@ -192,7 +206,9 @@ static const void *simulate(void *context, size_t job, struct cs_arena *arena)
                             .single = CS_COPY_ARRAY(arena, &search->singles[job], 1),
                             .failure = search->failures[job]};
     const struct cs_memo memo = cs_memo_for(jobs->memo, "failure %zu", job);
-    if (!cs_memo_recall(memo, arena, walk_alone, alone)) {
+    if (!cs_memo_recall(memo, arena, walk_alone, alone) || !take_limits(alone)) {
+        *alone->single = search->singles[job];
+        alone->failure = search->failures[job];
         alone->simulator = cs_weak_simulator(arena, search);
         find_outages(alone, watch(alone));
         cs_simulator_free(alone->simulator);

@@ -28,7 +28,7 @@ cs_time cs_limit_after(const struct cs_weak_search *search, const struct cs_weak
 {
     return cs_has_other_control_room(search->scenario->design, service->id, failure->lost_domain)
                ? 0
-               : service->limits[failure->planned ? CS_AFTER_MAINTENANCE : failure->after];
+               : service->limits[cs_judged_type(failure)];
 }
 
 bool cs_weak_is_main(const struct cs_weak_service *service)
@@ -44,6 +44,15 @@ bool cs_weak_judges(const struct cs_service_target *target)
         any = any || (target->after[type] > 0 && type != CS_AFTER_MAINTENANCE);
     }
     return any;
+}
+
+void cs_weak_set_target(struct cs_weak_service *service, const struct cs_service_target *target)
+{
+    service->target = target;
+    service->has_target = cs_weak_judges(target);
+    for (enum cs_failure_type type = 0; service->has_target && type < CS_AFTER_TYPES; type++) {
+        service->limits[type] = cs_outage_limit(target, type);
+    }
 }
 
 /* What people use; without XProtect the roles; without any of those the cluster's core group. */
@@ -75,7 +84,6 @@ static void list_services(struct cs_weak_search *search)
     (void)cs_simulator_advance(simulator, CS_FIRST_FAULT + CS_PAIR_WATCH);
     for (int s = 0; s < measures->n_services; s++) {
         const char *id = measures->subjects[s];
-        bool has_target = cs_weak_judges(measures->targets[s]);
         if (cs_subject_with(asked, id) == NULL && !is_used(search->scenario->design, measures, s)) {
             continue;
         }
@@ -93,12 +101,8 @@ static void list_services(struct cs_weak_search *search)
             .machine = pool == CS_NONE
                            ? NULL
                            : measures->pools.list[measures->pools.list[pool].whole].machine,
-            .target = measures->targets[s],
-            .has_target = has_target,
             .is_always_out = cs_simulator_downtime(simulator, s).lasts};
-        for (enum cs_failure_type type = 0; has_target && type < CS_AFTER_TYPES; type++) {
-            service->limits[type] = cs_outage_limit(measures->targets[s], type);
-        }
+        cs_weak_set_target(service, measures->targets[s]);
     }
     for (size_t i = 0; i < search->catalogue->n_left_out; i++) {
         search->left_out[search->n_left_out++] = search->catalogue->left_out[i];
@@ -287,6 +291,7 @@ static void list_failures(struct cs_weak_search *search)
             .group = heat_map_group(arena, design, failure, member),
             .planned = failure->planned,
             .passes = failure->hazard != NULL && !cs_waits_for_repair(failure),
+            .spares_live_video = failure->fault.steps->verb == CS_V_FAIL_VIDEO_STORAGE,
             .after = failure->after,
             .lost_domain = cs_domain_lost(failure->fault.steps),
             .stands_for = member == NULL ? 1 : member->stands_for,
@@ -326,7 +331,7 @@ struct cs_weak_search *cs_weak_search_some(struct cs_arena *arena,
     struct cs_weak_search *search = cs_weak_search_begin(arena, scenario, RUNS);
     for (struct cs_weak_failure *it = search->failures; it < search->failures + search->count;
          it++) {
-        if ((types >> (it->planned ? CS_AFTER_MAINTENANCE : it->after) & 1) == 0) {
+        if ((types >> cs_judged_type(it) & 1) == 0) {
             it->stands_for = 0;
         }
     }

@@ -75,6 +75,15 @@ struct cs_simulator *cs_weak_simulator(struct cs_arena *arena, const struct cs_w
 /* How often a year the failure happens; 0: no rate is known. */
 double cs_failure_rate(const struct cs_design *design, const struct cs_failure *failure);
 
+/* The type whose limit applies. */
+static inline enum cs_failure_type cs_judged_type(const struct cs_weak_failure *failure)
+{
+    return failure->planned ? CS_AFTER_MAINTENANCE : failure->after;
+}
+
+/* Sets the target, which may be NULL, and the limits that follow from it. */
+void cs_weak_set_target(struct cs_weak_service *service, const struct cs_service_target *target);
+
 /* The service's limit for an outage after the failure; 0: none, as for the workstation that is lost
  * with one of several control rooms. */
 cs_time cs_limit_after(const struct cs_weak_search *search, const struct cs_weak_service *service,
