@@ -13,10 +13,10 @@ const ERROR = 0.1;
  * @param {number} factor
  */
 const withRates = (campaign, factor) => campaign.failures.flatMap((/** @type {Json} */ failure) => {
-    const [, count, unit] = /^exponential\((\d+)([yd])\)$/.exec(failure.every) ?? [];
-    const days = Number(count) * (unit === 'y' ? 365 : 1);
+    const [, count, unit] = /^exponential\((\d+)([ydh])\)$/.exec(failure.every) ?? [];
+    const hours = Number(count) * (unit === 'y' ? 365 : 1) * (unit === 'h' ? 1 : 24);
     return count && failure.provenance === 'assumed'
-        ? [`Failures.${failure.name}.Every=exponential(${Math.round(days * 24 / factor)}h)`]
+        ? [`Failures.${failure.name}.Every=exponential(${Math.round(hours / factor)}h)`]
         : [];
 });
 
