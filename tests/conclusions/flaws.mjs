@@ -91,7 +91,8 @@ export const FLAWS = [
     {
         name: 'the witness beside a node',
         fits: options => isCluster(options) && isSpread(options),
-        options: { 'witness': 'file-share', 'witness-in': 'A' },
+        // With the only array in that place, too, moving the witness would not help.
+        options: { 'witness': 'file-share', 'witness-in': 'A', 'no-mirror': false },
         checks: ['CHK-DOMAIN-WITNESS'],
         words: /witness/i,
     },
