@@ -37,8 +37,8 @@ static const char *areas_text(const struct cs_story *story, const struct cs_outa
     return areas.count == 0 ? NULL : cs_few_names_and(story, &areas);
 }
 
-const char *cs_cameras_text(const struct cs_story *story, const struct cs_outages *outages,
-                            const bool *chosen)
+static const char *count_text(const struct cs_story *story, const struct cs_outages *outages,
+                              const bool *chosen)
 {
     int64_t count = cs_count_cameras(story, outages, chosen);
     if (count == 0) {
@@ -53,12 +53,23 @@ const char *cs_cameras_text(const struct cs_story *story, const struct cs_outage
 static const char *with_areas(const struct cs_story *story, const struct cs_outages *outages,
                               const bool *chosen)
 {
-    const char *cameras = cs_cameras_text(story, outages, chosen);
+    const char *cameras = count_text(story, outages, chosen);
     const bool are_all = cs_count_cameras(story, outages, chosen) ==
                          cs_count_cameras(story, outages, NULL);
     const char *areas = are_all ? NULL : areas_text(story, outages, chosen);
     return areas == NULL ? cameras
                          : FILLED(story, CS_T_CAMERAS_IN, {"cameras", cameras}, {"areas", areas});
+}
+
+/* Areas are named once: those of interrupted recordings are in the text of cs_camera_loss_find. */
+const char *cs_cameras_text(const struct cs_story *story, const struct cs_outages *outages,
+                            const bool *chosen)
+{
+    bool are_named = true;
+    for (size_t i = 0; i < outages->count; i++) {
+        are_named = are_named && (!chosen[i] || outages->served[i].n_outages > 0);
+    }
+    return are_named ? count_text(story, outages, chosen) : with_areas(story, outages, chosen);
 }
 
 /* ---- Edge Storage ---- */

@@ -64,7 +64,7 @@ Test(weak_conclusions, each_target_has_a_verdict_for_each_type_of_failure)
     expect("grep -c '^| Room .*Met: .*Missed: until repair' r.md", 0, "1\n");
     expect(
         "jq -r '.findings[] | select(.failures | index(\"FailDomain Room A\")) | .text.impact' j",
-        0, "This interrupts recording on 2 of 4 servers until repair and log-in for ");
+        0, "This interrupts recording on 2 of 4 servers until repair, and log-in for ");
     expect(QUICK " --target 'Log in=storage 10m'", 1, "Missed: until repair (exceeded once in ");
 }
 
