@@ -11,15 +11,20 @@ const native = (args, input) => execFileSync(process.env.CS_PROGRAM, args, { inp
 const DESIGN = JSON.parse(native(['init', 'design', '--template', 'xprotect', '--rooms', '2',
     '--target', 'Log in=99.98%', '--target', 'Log in=storage 10m']));
 
+// The page shows no campaign of a comparison. With a memo, those leave limits untested.
+const OF_LIMITS = new Set(['limits', 'outageResult', 'longerShare', 'longerYear']);
+
 async function compiled(args, design, memo) {
     const out = [];
     const program = await start({ wasmBinary, memo, print: line => out.push(line), printErr: () => undefined });
     program.FS.writeFile('d.json', JSON.stringify(design));
     program.callMain(args);
     process.exitCode = 0; // Emscripten sets it to the program's
-    const result = JSON.parse(out.join('\n'));
-    // The page shows no campaign of a comparison. With a memo, those leave limits untested.
-    return args[0] === 'compare' ? [result.architectures, program.FS.readFile('r.md', { encoding: 'utf8' })] : result;
+    if (args[0] !== 'compare') {
+        return JSON.parse(out.join('\n'));
+    }
+    const result = JSON.parse(out.join('\n'), (key, value) => (OF_LIMITS.has(key) ? undefined : value));
+    return [result, program.FS.readFile('r.md', { encoding: 'utf8' })];
 }
 
 const priced = { ...DESIGN, Costs: { mirror: 'EUR 18,000', node: 'EUR 9,000' } };

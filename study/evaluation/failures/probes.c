@@ -30,15 +30,6 @@ struct cs_downtime cs_screened_downtime(const struct cs_probes *probes, size_t s
 
 /* ---- Runs ---- */
 
-static void prepare_runs(struct cs_probes *probes)
-{
-    struct cs_arena *arena = probes->table->arena;
-    if (probes->whole == NULL) {
-        probes->whole = cs_weak_search_begin(arena, probes->table->scenario, CS_PROBE_RUNS);
-        probes->simulator = cs_weak_simulator(arena, probes->whole);
-    }
-}
-
 /* Operators keep their video until their token expires. */
 static cs_time end_of_runs(const struct cs_weak_search *table)
 {
@@ -54,6 +45,16 @@ static cs_time end_of_runs(const struct cs_weak_search *table)
     return until;
 }
 
+static void prepare_runs(struct cs_probes *probes)
+{
+    struct cs_arena *arena = probes->table->arena;
+    if (probes->whole == NULL) {
+        probes->whole = cs_weak_search_begin(arena, probes->table->scenario, CS_PROBE_RUNS);
+        probes->simulator = cs_weak_simulator(arena, probes->whole);
+        probes->until = end_of_runs(probes->whole);
+    }
+}
+
 static struct cs_probe_run simulate(struct cs_probes *probes, const struct cs_failure_probe *probe,
                                     uint32_t number)
 {
@@ -66,8 +67,7 @@ static struct cs_probe_run simulate(struct cs_probes *probes, const struct cs_fa
     if (number == CS_REPAIRED_RUN) {
         cs_run_with_repair(probes->simulator, failure, first, probe->slowest);
     } else {
-        cs_run_alone(probes->simulator, failure, (first + number) % CS_PROBE_RUNS,
-                     end_of_runs(table));
+        cs_run_alone(probes->simulator, failure, (first + number) % CS_PROBE_RUNS, probes->until);
     }
     size_t count = 0;
     for (size_t s = 0; s < table->n_services; s++) {

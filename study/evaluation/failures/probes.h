@@ -36,9 +36,10 @@ struct cs_probes {
     struct cs_weak_search *table;
     struct cs_failure_probe *list; /* by failure */
     size_t count;
-    /* Both NULL until a run is needed. */
+    /* Zero until a run is needed. */
     struct cs_weak_search *whole;
     struct cs_simulator *simulator;
+    cs_time until; /* the end of a run without a repair */
 };
 
 /* Those of the failures with a bit in `types`; the arena's. `memo` is for the scenario's design,

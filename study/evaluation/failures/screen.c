@@ -112,6 +112,11 @@ static void add_probe(struct row *row, struct cs_failure_probe *probe)
 
 /* ---- The table ---- */
 
+static bool is_probe_of(const struct row *row, size_t probe, size_t failure)
+{
+    return probe < row->probes.count && row->probes.list[probe].failure == failure;
+}
+
 /* `next` is the failure's first probe, if it has any. Returns the place after its last. */
 static size_t fill(struct row *row, size_t place, bool has_downtime, size_t next)
 {
@@ -122,13 +127,13 @@ static size_t fill(struct row *row, size_t place, bool has_downtime, size_t next
         row->all[s] = (struct cs_weak_outage){.service = service,
                                               .limit = cs_limit_after(table, service, failure)};
     }
-    if (has_downtime && failure->per_year > 0.0) {
+    if (has_downtime) {
         const struct cs_placement_choice *choice = cs_screened_placements(table, place);
         for (size_t p = 0; p < choice->count; p++) {
             add_downtime(row, place, choice->list[p]);
         }
     }
-    for (; next < row->probes.count && row->probes.list[next].failure == place; next++) {
+    for (; is_probe_of(row, next, place); next++) {
         add_probe(row, &row->probes.list[next]);
     }
     for (size_t s = 0; s < table->n_services; s++) {
@@ -154,8 +159,10 @@ struct cs_weak_search *cs_table_screen(struct cs_arena *arena, const struct cs_s
     row.own = CS_NEW_ARRAY(arena, struct cs_weak_outage, table->n_services + 1);
     bool gives_up = false;
     for (size_t i = 0, next = 0; !gives_up && i < table->count; i++) {
-        if (table->failures[i].stands_for > 0) {
-            next = fill(&row, i, wanted.has_downtime, next);
+        const struct cs_weak_failure *it = &table->failures[i];
+        const bool has_downtime = wanted.has_downtime && it->stands_for > 0 && it->per_year > 0.0;
+        if (has_downtime || is_probe_of(&row, next, i)) {
+            next = fill(&row, i, has_downtime, next);
         }
         gives_up = wanted.may_give_up &&
                    cs_simulator_world(row.probes.simulator)->kernel.state->events >= RESTLESS;
