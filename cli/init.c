@@ -10,6 +10,7 @@
 #include "cli/recorders.h"
 #include "cli/system/os.h"
 #include "cli/warnings.h"
+#include "scenarios/reader/save.h"
 #include "scenarios/reader/schema.h"
 
 /* ---- What is asked for on the command line ---- */
@@ -163,6 +164,22 @@ static int read_table(const struct cs_args *args, const struct cs_first *first,
     return cs_recorders_open(args->arena, table, NULL);
 }
 
+/* Targets can name the table's servers only once the design has them. */
+static int add_targets(const struct cs_args *args, const char *json, const char *targets,
+                       struct cs_text *out)
+{
+    const struct cs_changes changes = {&(struct cs_change){"Targets", targets}, 1};
+    const struct cs_source *source = cs_source_of_bytes(args->arena, "", CS_SOURCE_DESIGN, json,
+                                                        strlen(json), NULL);
+    struct cs_diags diags;
+    cs_diags_init(&diags, args->arena);
+    if (cs_source_design(args->arena, source, changes, &diags) == NULL) {
+        return cs_usage_error(args, "--target: %s", diags.kept[0].message);
+    }
+    cs_design_save(source, changes, cs_design_schema(args->arena, source), out);
+    return CS_EXIT_HELD;
+}
+
 /* A real system's design names no product or edition that nobody gave. */
 static int apply_table(const struct cs_args *args, const struct cs_first *first,
                        struct cs_recorders_job *table, struct cs_text *design)
@@ -186,6 +203,9 @@ static int apply_table(const struct cs_args *args, const struct cs_first *first,
     const int status = cs_recorders_apply(args->arena, table, source,
                                           (struct cs_changes){unknown, count});
     design->length = 0;
+    if (status == CS_EXIT_HELD && first->table_targets != NULL) {
+        return add_targets(args, table->json, first->table_targets, design);
+    }
     cs_text_puts(design, status == CS_EXIT_HELD ? table->json : "");
     return status;
 }

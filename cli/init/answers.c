@@ -571,7 +571,7 @@ static bool has_part(const struct cs_target_part *parts, size_t count, struct cs
 {
     bool has = false;
     for (const struct cs_target_part *it = parts; it < parts + count; it++) {
-        has |= cs_caseless_begins(it->service, part.service) &&
+        has |= cs_same_name(it->service, part.service) &&
                (strcmp(it->member, part.member) == 0 || strcmp(it->member, "LongestOutage") == 0);
     }
     return has;
@@ -606,6 +606,23 @@ static size_t cover_all_cameras(const struct cs_first *first, struct cs_target_p
     return count;
 }
 
+/* Later targets replace earlier ones, so those for one recording server go to the end. Returns how
+ * many others there are. */
+static size_t put_exceptions_last(struct cs_target_part *parts, size_t count)
+{
+    size_t end = count;
+    for (size_t i = count; i-- > 0;) {
+        const struct cs_target_part part = parts[i];
+        if (cs_caseless_begins(part.service, "Recording on ") ||
+            cs_caseless_begins(part.service, "Recording,")) {
+            end--;
+            memmove(&parts[i], &parts[i + 1], (end - i) * sizeof part);
+            parts[end] = part;
+        }
+    }
+    return end;
+}
+
 /* "5m", of the main service; or "Log in=5m, 99.9%; Recording=0s". */
 static const char *take_targets(struct cs_arena *arena, struct cs_first *first, const char *answer)
 {
@@ -629,7 +646,10 @@ static const char *take_targets(struct cs_arena *arena, struct cs_first *first, 
     if (n == 0) {
         return "expected a target, such as 5m or Log in=5m";
     }
-    first->targets = targets_json(arena, parts, cover_all_cameras(first, parts, n));
+    n = cover_all_cameras(first, parts, n);
+    const size_t general = put_exceptions_last(parts, n);
+    first->targets = targets_json(arena, parts, first->has_table ? general : n);
+    first->table_targets = first->has_table && general < n ? targets_json(arena, parts, n) : NULL;
     return check_written(arena, first);
 }
 

@@ -76,6 +76,8 @@ struct cs_first {
 
     const char *options; /* of a command that writes the same design, each after a blank */
     const char *targets; /* as JSON; NULL: none */
+    /* The same, with those for servers of the table; NULL: there are none. */
+    const char *table_targets;
 
     int fault; /* place in cs_first_faults */
     /* Or else a failure of the catalogue, with the design that it is of; NULL. */

@@ -351,16 +351,18 @@ static cJSON *make_member(struct cs_reader *reader, const struct cs_override *ov
     return member;
 }
 
-/* "5m" as a target is the longest outage alone, and may get an availability, too. */
+/* Spells out a short target, "5m" or "99.9%", so that it can get further members. */
 static void open_target(struct cs_reader *reader, const struct cs_override *override,
                         cJSON *targets, const char *name)
 {
     const cJSON *target = cs_json_member(targets, name);
     if (cJSON_IsString(target)) {
-        cJSON *longest = cs_json_string(reader->json, override->place, target->valuestring);
+        const char *member = strchr(target->valuestring, '%') != NULL ? "Availability"
+                                                                      : "LongestOutage";
+        cJSON *limit = cs_json_string(reader->json, override->place, target->valuestring);
         cJSON *object = cs_json_object(reader->json, override->place);
         cs_json_put(reader->json, targets, name, override->place, object);
-        cs_json_put(reader->json, object, "LongestOutage", override->place, longest);
+        cs_json_put(reader->json, object, member, override->place, limit);
     }
 }
 

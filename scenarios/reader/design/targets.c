@@ -79,6 +79,14 @@ static const char *recorder_of(const char *name)
     return strncmp(name, type, strlen(type)) == 0 ? name + strlen(type) : name;
 }
 
+/* As results name a service: "Recording on REC1". */
+static const char *shown_name(struct reading *reading, const char *name)
+{
+    const char *recorder = recorder_of(name);
+    return recorder == NULL ? name
+                            : cs_arena_printf(reading->reader->arena, "Recording on %s", recorder);
+}
+
 static bool names_computer(struct reading *reading, const char *key, const char *name)
 {
     struct cs_arena *arena = reading->reader->arena;
@@ -92,13 +100,11 @@ static bool names_computer(struct reading *reading, const char *key, const char 
                         reading->design->computers[it->computer].name);
 }
 
-/* Also as results name it: "Recording on REC1", by the server or by its computer. */
+/* Also as results name it, by the server or by its computer. */
 static bool is_named(struct reading *reading, const char *key, const char *name)
 {
     const char *recorder = recorder_of(name);
-    const char *shown = recorder == NULL
-                            ? name
-                            : cs_arena_printf(reading->reader->arena, "Recording on %s", recorder);
+    const char *shown = shown_name(reading, name);
     return is_same_folded(reading, key, name, strlen(name)) ||
            is_same_folded(reading, key, shown, strlen(shown)) ||
            (recorder != NULL && names_computer(reading, key, name));
@@ -110,9 +116,12 @@ static bool is_meant(struct reading *reading, const char *key, const char *name)
     return is_named(reading, key, name) || is_same_folded(reading, key, name, strcspn(name, ","));
 }
 
-static void replace(cs_time *own, cs_time target)
+/* Returns whether that discards another value. */
+static bool replace(cs_time *own, cs_time target)
 {
-    *own = target > 0 ? target : *own;
+    const cs_time before = *own;
+    *own = target > 0 ? target : before;
+    return before > 0 && before != *own;
 }
 
 /* Later targets for the same subject replace earlier ones, each member apart: those of a scenario
@@ -141,20 +150,26 @@ static void set_target(struct reading *reading, const cJSON *item, const char *t
     own->loss_after_wire = own->loss_after == 0
                                ? NULL
                                : cs_failure_types_wire(reading->reader->arena, own->loss_after);
-    own->is_singled_out = own->is_singled_out ||
-                          (strcmp(type, "client") == 0 && strchr(name, ',') != NULL &&
-                           is_named(reading, item->string, name));
-    replace(&own->longest_outage, target->longest_outage);
-    replace(&own->availability, target->availability);
-    replace(&own->data_loss, target->data_loss);
+    const bool is_for_one = strcmp(type, "client") == 0 && strchr(name, ',') != NULL &&
+                            is_named(reading, item->string, name);
+    own->is_singled_out |= is_for_one;
+    bool discards = replace(&own->longest_outage, target->longest_outage);
+    discards |= replace(&own->availability, target->availability);
+    discards |= replace(&own->data_loss, target->data_loss);
     for (int i = 0; i < CS_AFTER_TYPES; i++) {
-        replace(&own->after[i], target->after[i]);
+        discards |= replace(&own->after[i], target->after[i]);
         if (i == CS_AFTER_OTHER ? target->longest_outage > 0 || target->data_loss > 0
                                 : target->after[i] > 0) {
             struct cs_place given = cs_json_place(reading->reader->json, item);
             own->given[i].file = given.file == NULL ? NULL : cs_keep(reading->reader, given.file);
             own->given[i].line = given.line;
         }
+    }
+    if (discards && own->is_singled_out && !is_for_one) {
+        cs_warn(reading->reader, item,
+                "This replaces the target for %s. To keep that one, give it after %s.",
+                cs_quoted(reading->reader, shown_name(reading, name)),
+                cs_quoted(reading->reader, item->string));
     }
 }
 
@@ -166,9 +181,7 @@ static const char *nearest_service(struct reading *reading, const char *key)
     size_t n = 0;
     for (int i = 0; i < reading->clients.count; i++) {
         const char *name = reading->clients.names[i], *recorder = recorder_of(name);
-        names[n++] = recorder == NULL
-                         ? name
-                         : cs_arena_printf(reading->reader->arena, "Recording on %s", recorder);
+        names[n++] = shown_name(reading, name);
         const char *component = strchr(name, ',');
         if (recorder != NULL && (is_same_folded(reading, key, recorder, strlen(recorder)) ||
                                  is_same_folded(reading, key, component, strlen(component)))) {
