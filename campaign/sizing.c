@@ -20,12 +20,17 @@ enum cs_sizing_means cs_sizing_weigh(const struct cs_estimate *change, double do
                                                      : CS_MEANS_MORE;
 }
 
+bool cs_has_rate(const struct cs_sizing_process *process)
+{
+    return strcmp(process->every, "never") != 0;
+}
+
 bool cs_sizing_can_fail(const struct cs_sizing *sizing)
 {
     bool can = sizing->headline >= sizing->n_services ||
                sizing->services[sizing->headline].seen > 0;
     for (size_t i = 0; !can && i < sizing->n_processes; i++) {
-        can = strcmp(sizing->processes[i].every, "never") != 0;
+        can = cs_has_rate(&sizing->processes[i]);
     }
     return can;
 }

@@ -214,6 +214,9 @@ struct cs_sizing_process {
     const char *wholes[2];
 };
 
+/* False: it never happens in a campaign. */
+bool cs_has_rate(const struct cs_sizing_process *process);
+
 /* A failure that can be simulated, but has no rate: the campaign leaves it out. */
 struct cs_sizing_unrated {
     const char *name; /* as --fault takes it, "Freeze Cluster1" */

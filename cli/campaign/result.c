@@ -81,11 +81,15 @@ int cs_status_of_years(const struct cs_sizing *sizing, bool interrupted, bool ag
     return !agree ? CS_EXIT_FAILED : decided ? CS_EXIT_HELD : CS_EXIT_UNDECIDED;
 }
 
-bool cs_years_wants_advice(const struct cs_args *args)
+static bool prints_advice(const struct cs_args *args)
 {
     enum cs_detail detail = cs_detail_of(args);
-    return cs_args_has(args, "report") ||
-           (!cs_args_has(args, "json") && (detail == CS_DETAIL_FULL || detail == CS_DETAIL_ALL));
+    return !cs_args_has(args, "json") && (detail == CS_DETAIL_FULL || detail == CS_DETAIL_ALL);
+}
+
+bool cs_years_wants_advice(const struct cs_args *args)
+{
+    return cs_args_has(args, "report") || prints_advice(args);
 }
 
 int cs_years_report(const struct cs_args *args, const struct cs_args *asked,
@@ -115,7 +119,7 @@ int cs_years_report(const struct cs_args *args, const struct cs_args *asked,
         cs_sizing_json(paper->out, sizing);
     } else {
         cs_print_sizing(paper, sizing, cs_detail_of(args));
-        cs_print_sizing_advice(paper, advice);
+        cs_print_sizing_advice(paper, prints_advice(args) ? advice : NULL);
     }
     cs_warnings_print(args, paper);
     return cs_put(paper->out, write_reports(args, sizing, advice, status));

@@ -93,8 +93,9 @@ void cs_assessment_add_architecture(const struct cs_assessment_layout *layout)
     for (size_t g = 0; g < assessment->n_goals; g++) {
         const struct cs_goal *goal = &assessment->goals[g];
         cs_tell_cell(document, cs_say_way_goal(document, assessment->subjects, goal));
-        cs_tell_way_standing(document, goal, &present->standings[g]);
-        cs_tell_way_standing(document, goal, &way->standings[g]);
+        cs_tell_way_standing(document, goal, &present->standings[g],
+                             assessment->after.chances.each[g]);
+        cs_tell_way_standing(document, goal, &way->standings[g], way->chances.each[g]);
     }
     cs_tell_cell(document, cs_doc_fixed(document, CS_T_WAYS_PARTS));
     cs_tell_cell(document, cs_say_way_parts(document, &assessment->architecture->present));

@@ -104,7 +104,7 @@ static size_t add_rates_of(struct rate *rates, size_t count,
     for (size_t i = 0; i < sizing->n_processes; i++) {
         const struct cs_sizing_process *process = &sizing->processes[i];
         size_t at = 0;
-        if (strcmp(process->every, "never") == 0) {
+        if (!cs_has_rate(process)) {
             continue;
         }
         while (at < count && !is_same_rate(rates[at].process, process)) {
@@ -199,7 +199,6 @@ void cs_assessment_add_assumptions(const struct cs_assessment_layout *layout)
     cs_summary_section(document, "assumptions", cs_doc_fixed(document, CS_T_ASSESS_ASSUMPTIONS),
                        cs_doc_fixed(document, CS_T_ASSESS_ASSUMPTIONS_ARE));
     add_rates(layout, sizings);
-    cs_tell_optional(document, CS_INK_PLAIN, cs_say_forced(document, sizings[1]));
     cs_tell_optional(document, CS_INK_PLAIN, cs_say_takeover_failure(document, sizings[1]));
     cs_tell_optional(document, CS_INK_PLAIN, cs_assessment_takeovers(layout));
     cs_tell_left_out(document, sizings, 1, !layout->is_terminal && !document->cover->is_full);

@@ -28,6 +28,14 @@ static void add_service(const struct cs_assessment_layout *layout, struct servic
         {own, cs_sizing_most_down(assessment->after.sizing, id)}};
 }
 
+/* No user notices its downtime. */
+static bool is_core_group(const struct cs_assessment_summary *summary, const char *id)
+{
+    const struct cs_story *calm = summary->designs[CS_BEFORE]->points->calm;
+    const struct cs_told *told = calm == NULL ? NULL : cs_story_entity(calm, id);
+    return told != NULL && told->is_core_group;
+}
+
 static struct service_rows find_rows(const struct cs_assessment_layout *layout)
 {
     const struct cs_assessment_summary *summary = layout->summary;
@@ -45,7 +53,7 @@ static struct service_rows find_rows(const struct cs_assessment_layout *layout)
         for (const struct cs_sizing_service *it = sizing->services;
              it < sizing->services + sizing->n_services + sizing->n_pools; it++) {
             if (it->kind == rows.list[0].services[CS_BEFORE]->kind && it->alike == NULL &&
-                (it->whole == NULL || it->whole == it) &&
+                (it->whole == NULL || it->whole == it) && !is_core_group(summary, it->subject) &&
                 (int)cs_sizing_importance_of(it) == rank) {
                 add_service(layout, &rows, it->subject);
             }

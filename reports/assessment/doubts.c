@@ -60,16 +60,18 @@ const struct cs_range_row *cs_assessment_range_rows(const struct cs_assessment_s
                                                     size_t *count)
 {
     const struct cs_document *words = summary->words;
-    const size_t sides = summary->assessment->n_steps > 0 ? CS_BOTH : 1;
-    *count = sides * summary->assessment->n_subjects;
-    struct cs_range_row *rows = CS_NEW_ARRAY(words->arena, struct cs_range_row, *count + 1);
-    for (size_t i = 0; i < *count; i++) {
-        const struct cs_subject_row *subject = &summary->subjects[i / sides];
-        const bool is_after = i % sides == CS_AFTER;
-        rows[i] = (struct cs_range_row){
-            is_after ? CS_SAID(words, CS_T_ASSESS_RATE_AFTER, {"title", subject->name})
-                     : subject->name,
-            subject->services[i % sides], is_after};
+    const size_t subjects = summary->assessment->n_subjects;
+    struct cs_range_row *rows = CS_NEW_ARRAY(words->arena, struct cs_range_row,
+                                             CS_BOTH * subjects + 1);
+    *count = 0;
+    for (size_t s = 0; s < subjects; s++) {
+        const struct cs_subject_row *it = &summary->subjects[s];
+        rows[(*count)++] = (struct cs_range_row){it->name, it->services[CS_BEFORE], false};
+        if (!cs_stays_the_same(summary->assessment, s)) {
+            rows[(*count)++] = (struct cs_range_row){
+                CS_SAID(words, CS_T_ASSESS_RATE_AFTER, {"title", it->name}), it->services[CS_AFTER],
+                true};
+        }
     }
     return rows;
 }

@@ -110,19 +110,26 @@ static void add_table(const struct cs_assessment_layout *layout)
                        CS_INK_BOLD);
         }
     }
-    const char *above = NULL;
-    for (size_t i = 0; i < 2 * assessment->n_upgrades; i++) { /* those without an effect last */
-        const struct cs_upgrade *it = &assessment->upgrades[i % assessment->n_upgrades];
-        const char *effect = say_effect(summary, it);
-        if (is_listed(layout, it) && (effect != NULL) == (i < assessment->n_upgrades)) {
-            effect = effect != NULL ? effect : say_no_effect(summary);
-            add_option(document, it,
-                       cs_same_text(effect, above) ? cs_doc_fixed(document, CS_T_ASSESS_AS_ABOVE)
-                                                   : effect,
-                       CS_INK_PLAIN);
-            above = effect;
-            has_estimates = has_estimates || find_alone(assessment, it) != NULL;
+    const char *above = NULL, *as_above = cs_doc_fixed(document, CS_T_ASSESS_AS_ABOVE);
+    const struct cs_upgrade **useless = CS_NEW_ARRAY(document->arena, const struct cs_upgrade *,
+                                                     assessment->n_upgrades + 1);
+    size_t n_useless = 0;
+    for (size_t i = 0; i < assessment->n_upgrades; i++) {
+        const struct cs_upgrade *it = &assessment->upgrades[i];
+        if (!is_listed(layout, it)) {
+            continue;
         }
+        has_estimates = has_estimates || find_alone(assessment, it) != NULL;
+        const char *effect = say_effect(summary, it);
+        if (effect == NULL) {
+            useless[n_useless++] = it;
+        } else {
+            add_option(document, it, cs_same_text(effect, above) ? as_above : effect, CS_INK_PLAIN);
+            above = effect;
+        }
+    }
+    for (size_t i = 0; i < n_useless; i++) {
+        add_option(document, useless[i], i > 0 ? as_above : say_no_effect(summary), CS_INK_PLAIN);
     }
     if (!cs_doc_drop_if_empty(document) && has_estimates) {
         cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_ASSESS_OPTIONS_ARE));

@@ -3,7 +3,7 @@
 #include "reports/assessment/layout.h"
 #include "reports/weak_points/summary.h"
 
-enum { MOST_SINGLES = 8, MOST_PAIRS = 2, MOST_REMAINING = 5 };
+enum { MOST_SINGLES = 8, MOST_PAIRS = 2, MOST_REMAINING = 3 };
 
 static const struct cs_weak_summary *summarize(const struct cs_assessment_layout *layout, int side)
 {

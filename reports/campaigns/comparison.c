@@ -329,7 +329,7 @@ static bool is_rated_anywhere(const struct cs_sizing_comparison *comparison, con
     for (size_t i = 0; i < comparison->n_designs; i++) {
         for (size_t p = 0; p < comparison->designs[i]->n_processes; p++) {
             const struct cs_sizing_process *it = &comparison->designs[i]->processes[p];
-            is = is || (cs_same_text(it->kind_title, kind) && strcmp(it->every, "never") != 0);
+            is = is || (cs_same_text(it->kind_title, kind) && cs_has_rate(it));
         }
     }
     return is;
@@ -345,7 +345,7 @@ static const struct cs_sizing *first_alone(struct cs_arena *arena,
     own->n_processes = 0;
     for (size_t p = 0; p < first->n_processes; p++) {
         const struct cs_sizing_process *it = &first->processes[p];
-        if (strcmp(it->every, "never") != 0 || !is_rated_anywhere(comparison, it->kind_title)) {
+        if (cs_has_rate(it) || !is_rated_anywhere(comparison, it->kind_title)) {
             own->processes[own->n_processes++] = *it;
         }
     }
@@ -364,8 +364,7 @@ static void tell_failures(struct cs_document *document,
                                      comparison->designs[i]->n_processes + 1);
         for (size_t p = 0; p < comparison->designs[i]->n_processes; p++) {
             const struct cs_sizing_process *process = &comparison->designs[i]->processes[p];
-            if (strcmp(process->every, "never") != 0 &&
-                !has_failure(comparison->designs[0], process)) {
+            if (cs_has_rate(process) && !has_failure(comparison->designs[0], process)) {
                 own.processes[own.n_processes++] = *process;
             }
         }

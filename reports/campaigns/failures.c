@@ -79,11 +79,6 @@ static const char *names_of(const struct kind *kind)
     return kind->of.bytes == NULL ? "" : kind->of.bytes;
 }
 
-static bool is_never(const struct kind *kind)
-{
-    return strcmp(kind->first->every, "never") == 0;
-}
-
 const char *cs_say_provenance(const struct cs_document *document, const char *provenance,
                               const char *source)
 {
@@ -144,7 +139,7 @@ static void tell_plainly(struct cs_document *document, const struct kind *kinds,
         {cs_doc_fixed(document, CS_T_SOURCE), CS_ALIGN_START, 0}};
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (const struct kind *it = kinds; it < kinds + count; it++) {
-        if (!is_never(it)) {
+        if (cs_has_rate(it->first)) {
             cs_tell_cell(document, cs_doc_sentence(document, it->first->kind_title));
             cs_tell_cell(document, cs_say_parts(document, it->parts, it->n_parts));
             cs_tell_cell(document, cs_say_parameter(document, it->first->every));
@@ -176,7 +171,7 @@ static void tell_facts(struct cs_document *document, const struct kind *kinds, s
                                         {"every", process->every},
                                         {"repair", process->repair},
                                         {"source", cs_say_origin(document, process, true)}};
-        if (!is_never(&kinds[i])) {
+        if (cs_has_rate(kinds[i].first)) {
             const char *numbers = cs_filled(document->arena, document->cover->language,
                                             process->repair == NULL ? CS_T_SIZE_FAILS_BRIEFLY
                                                                     : CS_T_SIZE_FAILS,

@@ -38,7 +38,7 @@ static size_t add_kinds(const struct cs_document *words, struct kind *kinds, siz
 {
     for (size_t i = 0; i < sizing->n_processes; i++) {
         const struct cs_sizing_process *it = &sizing->processes[i];
-        if (strcmp(it->every, "never") == 0) {
+        if (!cs_has_rate(it)) {
             count = add_kind(words->arena, kinds, count, room,
                              cs_doc_sentence(words, it->kind_title), it->target);
         }
@@ -81,7 +81,7 @@ static bool has_rate(const struct cs_sizing *const *sizings, size_t count, const
     for (size_t i = 0; i < count; i++) {
         for (size_t p = 0; p < sizings[i]->n_processes; p++) {
             const struct cs_sizing_process *it = &sizings[i]->processes[p];
-            has = has || (cs_same_name(it->kind_title, kind) && strcmp(it->every, "never") != 0);
+            has = has || (cs_same_name(it->kind_title, kind) && cs_has_rate(it));
         }
     }
     return has;
@@ -160,7 +160,7 @@ void cs_tell_left_out(struct cs_document *document, const struct cs_sizing *cons
     for (size_t i = 0; i < count; i++) {
         unrated += sizings[i]->n_unrated;
         for (size_t k = 0; k < sizings[i]->n_processes; k++) {
-            unrated += strcmp(sizings[i]->processes[k].every, "never") == 0;
+            unrated += !cs_has_rate(&sizings[i]->processes[k]);
         }
         for (size_t k = 0; k < sizings[i]->n_left_out; k++) {
             const char *text = sizings[i]->left_out[k];

@@ -379,8 +379,10 @@ static bool is_companion(const struct teller *teller, const struct item *one,
     if (cs_is_part(a->object, CS_PT_PAIR_NODE) && a->kind == CS_KIND_LOSS) {
         return a->t_us == b->t_us; /* a node loses its writes to all databases */
     }
-    bool may = a->kind == CS_KIND_OWNER ? !one->repeats && !other->repeats
-                                        : a->kind == CS_KIND_COUNT || one->kind == CS_EVENT_RETRY;
+    const bool is_membership = one->kind == CS_EVENT_NODE && cs_is_part(a->subject, CS_PT_NODE);
+    bool may = a->kind == CS_KIND_OWNER || is_membership
+                   ? !one->repeats && !other->repeats
+                   : a->kind == CS_KIND_COUNT || one->kind == CS_EVENT_RETRY;
     return may && cs_same_text(a->from, b->from) && cs_same_text(a->to, b->to) &&
            b->t_us - a->t_us <= CS_MINUTE &&
            cs_story_root(teller->story, a) == cs_story_root(teller->story, b);

@@ -24,7 +24,9 @@ struct cs_summary_service {
 /* A service that was interrupted, or a target. Recording servers with the same outcome share a
  * row, which has the figures of the one with the most downtime. */
 struct cs_summary_row {
-    const char *name;                       /* "Log in", "Recording (16 of 40)" */
+    const char *name; /* "Log in", "Recording (16 of 40)" */
+    /* The name without its target's qualifier; NULL: the row is of a harm, or shows no outages. */
+    const char *service;
     const struct cs_served *served;         /* NULL: a target for something that has no outages */
     const struct cs_target *target;         /* NULL: none */
     const struct cs_spread_service *spread; /* NULL: not repeated, or not of what the target is */

@@ -309,9 +309,10 @@ static void list_rows(const struct cs_report *report, struct cs_summary_services
         /* ", data loss" */
         const char *what = target == NULL ? ""
                                           : target->name + strlen(cs_story_name(target->subject));
-        row->name = row->served == NULL
-                        ? (target == NULL ? "" : target->name)
-                        : cs_arena_printf(arena, "%s%s", row_name(report, services, row), what);
+        const char *service = row->served == NULL ? NULL : row_name(report, services, row);
+        row->name = service == NULL ? (target == NULL ? "" : target->name)
+                                    : cs_arena_printf(arena, "%s%s", service, what);
+        row->service = is_untested(target) ? NULL : service;
         services->n_main += i < MOST_ROWS && (i < FEW_ROWS || is_essential(row));
     }
 }

@@ -38,30 +38,21 @@ static const char *areas_text(const struct cs_story *story, const struct cs_outa
 }
 
 static const char *count_text(const struct cs_story *story, const struct cs_outages *outages,
-                              const bool *chosen)
+                              const bool *chosen, bool with_areas)
 {
     int64_t count = cs_count_cameras(story, outages, chosen);
     if (count == 0) {
         return NULL;
     }
     int64_t total = cs_count_cameras(story, outages, NULL);
-    return FILLED(story, count == total ? CS_T_CAMERAS_ALL : CS_T_CAMERAS_OF,
-                  {"count", cs_say_whole(story->arena, (uint64_t)count)},
-                  {"total", cs_say_whole(story->arena, (uint64_t)total)});
-}
-
-static const char *with_areas(const struct cs_story *story, const struct cs_outages *outages,
-                              const bool *chosen)
-{
-    const char *cameras = count_text(story, outages, chosen);
-    const bool are_all = cs_count_cameras(story, outages, chosen) ==
-                         cs_count_cameras(story, outages, NULL);
-    const char *areas = are_all ? NULL : areas_text(story, outages, chosen);
+    const char *cameras = FILLED(story, count == total ? CS_T_CAMERAS_ALL : CS_T_CAMERAS_OF,
+                                 {"count", cs_say_whole(story->arena, (uint64_t)count)},
+                                 {"total", cs_say_whole(story->arena, (uint64_t)total)});
+    const char *areas = with_areas && count < total ? areas_text(story, outages, chosen) : NULL;
     return areas == NULL ? cameras
                          : FILLED(story, CS_T_CAMERAS_IN, {"cameras", cameras}, {"areas", areas});
 }
 
-/* Areas are named once: those of interrupted recordings are in the text of cs_camera_loss_find. */
 const char *cs_cameras_text(const struct cs_story *story, const struct cs_outages *outages,
                             const bool *chosen)
 {
@@ -69,7 +60,7 @@ const char *cs_cameras_text(const struct cs_story *story, const struct cs_outage
     for (size_t i = 0; i < outages->count; i++) {
         are_named = are_named && (!chosen[i] || outages->served[i].n_outages > 0);
     }
-    return are_named ? count_text(story, outages, chosen) : with_areas(story, outages, chosen);
+    return count_text(story, outages, chosen, !are_named);
 }
 
 /* ---- Edge Storage ---- */
@@ -145,11 +136,11 @@ struct cs_camera_loss cs_camera_loss_find(const struct cs_story *story,
     if (loss.interrupted > 0) {
         add_sentence(&text,
                      FILLED(story, all_last ? CS_T_CAMERAS_STOPPED : CS_T_CAMERAS_INTERRUPTED,
-                            {"cameras", with_areas(story, outages, interrupted)}));
+                            {"cameras", count_text(story, outages, interrupted, true)}));
     }
     if (loss.unrecorded > 0 && !all_last) {
         add_sentence(&text, FILLED(story, CS_T_CAMERAS_UNRECORDED,
-                                   {"cameras", with_areas(story, outages, unrecorded)}));
+                                   {"cameras", count_text(story, outages, unrecorded, true)}));
     }
     add_sentence(&text, edge_text(story, &gaps));
     loss.text = text.length == 0 ? NULL : cs_text_keep(story->arena, &text);

@@ -7,7 +7,8 @@
 #include "reports/story/story.h"
 
 /* "340 of 1,200 cameras": those of the recordings that `chosen` marks, which is by place in
- * `outages`. NULL: the design doesn't count cameras, or these have none. */
+ * `outages`. Their areas follow, unless the text of cs_camera_loss_find names them.
+ * NULL: the design doesn't count cameras, or these have none. */
 const char *cs_cameras_text(const struct cs_story *story, const struct cs_outages *outages,
                             const bool *chosen);
 

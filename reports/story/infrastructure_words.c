@@ -299,8 +299,11 @@ static const char *group_text(const struct cs_story *story, const char *group)
         users += cs_same_text(set_text(story, it->id, "PrimaryFailoverGroup"), group) ||
                  cs_same_text(set_text(story, it->id, "SecondaryFailoverGroup"), group);
     }
-    return FILLED(story, CS_T_FACT_GROUP_FOR, {"name", group},
-                  {"names", cs_few_names_text(story, &servers, ", ")},
+    const char *names = cs_few_names_text(story, &servers, ", ");
+    return FILLED(story, CS_T_FACT_GROUP_FOR,
+                  {"name", cs_same_text(names, group)
+                               ? group
+                               : FILLED(story, CS_T_WAYS_WITH, {"text", group}, {"detail", names})},
                   {"count", cs_count_text(story, users)});
 }
 

@@ -262,8 +262,8 @@ void cs_weak_add_method(const struct cs_weak_layout *layout)
                           {"count", cs_say_whole(arena, points->simulated.represented)}),
         points->simulated.placed == 0 ? NULL
                                       : summary->words.language->texts[CS_T_WEAK_METHOD_PLACEMENTS],
-        cs_doc_fixed(document, CS_T_WEAK_METHOD_ROWS),
-        cs_doc_fixed(document, CS_T_WEAK_METHOD_RANK),
+        is_for_specialists ? cs_doc_fixed(document, CS_T_WEAK_METHOD_ROWS) : NULL,
+        is_for_specialists ? cs_doc_fixed(document, CS_T_WEAK_METHOD_RANK) : NULL,
         layout->paper != NULL ? points->operators : NULL,
         cs_doc_fixed(document, CS_T_WEAK_METHOD_RATES),
         is_for_specialists ? cs_doc_fixed(document, CS_T_WEAK_METHOD_REPLAY) : NULL,

@@ -187,16 +187,21 @@ static void merge_named(const struct cs_weak_words *words, struct cs_weak_row *r
 void cs_weak_add_effects(const struct cs_weak_words *words, struct cs_weak_row *row)
 {
     size_t subjects = row->finding->n_steps == 1 ? add_single(words, row) : add_pair(words, row);
-    size_t more = subjects - row->n_named, count = 0;
-    const char *briefs[CS_WEAK_MOST_LINES];
+    size_t more = subjects - row->n_named;
+    struct cs_text brief = {0};
     merge_named(words, row);
-    for (; count < row->n_merged; count++) {
-        briefs[count] = row->merged[count].brief;
+    for (size_t i = 0; i < row->n_merged; i++) { /* without a downtime, more lines are alike */
+        const bool goes_on = i + 1 < row->n_merged &&
+                             cs_same_text(row->merged[i].outage, row->merged[i + 1].outage);
+        cs_text_printf(&brief, "%s%s", goes_on ? row->merged[i].service : row->merged[i].brief,
+                       goes_on                 ? ", "
+                       : i + 1 < row->n_merged ? "; "
+                                               : "");
     }
     row->service = row->finding->outages->service->name;
     row->outage = row->lines->outage;
     row->downtime = row->lines->downtime;
-    row->brief = cs_weak_join(words, briefs, count, count, "; ");
+    row->brief = cs_text_keep(words->arena, &brief);
 
     row->impact = CS_WEAK_SAY(words, more == 0 ? CS_T_WEAK_IMPACT : CS_T_WEAK_IMPACT_MORE,
                               {"list", say_named(words, row)},

@@ -67,6 +67,7 @@ void cs_weak_print_answer(struct cs_paper *paper, const struct cs_weak_report *r
 void cs_weak_print_summary(struct cs_paper *paper, const struct cs_weak_report *report)
 {
     const struct cs_weak_layout layout = begin(paper, report);
+    layout.document->is_screen = true;
     const struct cs_weak_summary *summary = layout.summary;
     size_t count = report->points->n_findings;
     add_answer(&layout);

@@ -345,7 +345,7 @@ Test(architectures, the_table_of_targets_breaks_no_word)
 {
     expect(SERVER COMPARE TWO_WAYS
            "--target 'Log in=99.9%' --target 'Configuration=data loss 1h' --details --width 80",
-           0, "\n  Configuration (");
+           0, "\n  Configuration ");
 }
 
 Test(architectures, one_of_two_control_rooms_survives_the_loss_of_a_room)

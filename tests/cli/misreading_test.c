@@ -283,3 +283,69 @@ Test(misreading, a_recovery_site_does_not_burden_its_own_architecture)
                 " | select(.id == \"availability-group\") | .targets[0].result'",
            "met\n");
 }
+
+Test(misreading, a_further_limit_keeps_a_short_target)
+{
+    expect(
+        "@ init design d.json >o; for short in 99.9% 5m; do "
+        "jq --arg it $short '.Targets = {App: $it}' d.json >e.json; "
+        "@ assess e.json --years 20 --target App=10m --json | jq -c '[.givenTargets[].kind]'; done",
+        "[\"availability\",\"outage\"]\n[\"outage\"]\n");
+}
+
+Test(misreading, a_target_for_one_recorder_does_not_vanish)
+{
+    expect(
+        INIT
+        "--target 'Recording on REC1=room 1m' " DARK ">o; "
+        "jq -c '.Targets | keys_unsorted' d.json; @ check d.json 2>&1 | grep -c replaces; "
+        "jq '.Targets |= (to_entries | reverse | from_entries)' d.json >e.json; "
+        "@ check e.json --width 200 2>&1 | grep -c 'replaces the target for \"Recording on REC1\"'",
+        "[\"Live and playback\",\"Recording\",\"Recording on REC1\"]\n0\n1\n");
+}
+
+Test(misreading, nodes_that_leave_together_share_a_step)
+{
+    expect(INIT "--recovery-site >o; " RUN "--fault 'FailDomain Site A' " FIND
+                "-e 'no longer a cluster member' -e 'The same for N2 and N3'",
+           "no longer a cluster member\nThe same for N2 and N3\n");
+}
+
+Test(misreading, a_table_of_architectures_has_the_chance_of_a_met_target)
+{
+    expect(INIT "--target 'Log in=99.95%' >o; @ compare d.json --architectures --years 100 "
+                "--report r.md >o; "
+                "grep -c '(met)' r.md; grep -c '(met in . of 10 cases)' r.md",
+           "0\n1\n");
+}
+
+Test(misreading, a_target_can_name_a_recorder_of_the_table)
+{
+    expect("printf 'Recorder\\nVault\\nYard\\n' >t.csv; for name in Valut Vault; do " INIT
+           "--recorders t.csv --target \"Recording on $name=1m\" >o 2>&1; echo $?; "
+           "[ ! -e d.json ] || jq -c .Targets d.json; done",
+           "2\n0\n{\"Recording on Vault\":{\"LongestOutage\":\"1m\"}}\n");
+}
+
+Test(misreading, an_untested_target_does_not_name_a_bar)
+{
+    expect(INIT "--rooms 2 --recording-servers 2 --target 'Recording=server 5m' >o; "
+                "@ run d.json --runs 1 --fault 'FailDomain Room A' --report r.html >o; "
+                "for name in 'both servers' REC1; do grep -q \"<text[^>]*>Recording on $name\" "
+                "r.html; echo $?; done",
+           "1\n0\n");
+}
+
+Test(misreading, a_report_does_not_lengthen_the_first_screen_of_a_campaign)
+{
+    expect(INIT
+           ">o; @ campaign d.json --years 300 --report r.md >o; grep -l Recommendations o r.md",
+           "r.md\n");
+}
+
+Test(misreading, an_assessment_has_no_core_group_and_names_forcing_once)
+{
+    expect("@ init design d.json --recovery-site --target 'site 1h' >o; @ assess d.json --years "
+           "200 --report r.md " FIND "-e 'Role Cluster Group' -e ForcingDelay",
+           "ForcingDelay\n");
+}

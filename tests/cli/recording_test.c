@@ -93,6 +93,8 @@ Test(recording, results_name_cameras_and_areas)
 Test(recording, operators_find_a_hot_standby_only_through_the_management_server)
 {
     expect(RUN(SCENE("hot-standby")) " --until 19m", 4, "Video from 540 of 1,200 cameras");
+    expect(RUN(SCENE("hot-standby")) " --until 19m", 4,
+           "interrupted for 540 of 1,200 cameras (Gaming floor and Hotel)");
     expect(RUN(SCENE("hot-standby")), 0, "Video from up to 540 of 1,200 cameras");
 }
 

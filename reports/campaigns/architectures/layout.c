@@ -96,16 +96,26 @@ static void tell_targets(struct cs_document *document, const struct cs_architect
     for (size_t g = 0; g < all->n_goals; g++) {
         cs_tell_cell(document, cs_say_way_goal(document, all->subjects, &all->goals[g]));
         for (size_t i = 0; i < count; i++) {
-            cs_tell_way_standing(document, &all->goals[g], &cs_way_shown(all, i)->standings[g]);
+            const struct cs_way *way = cs_way_shown(all, i);
+            cs_tell_way_standing(document, &all->goals[g], &way->standings[g],
+                                 way->chances.each[g]);
         }
     }
 }
 
 void cs_tell_way_standing(struct cs_document *document, const struct cs_goal *goal,
-                          const struct cs_goal_standing *standing)
+                          const struct cs_goal_standing *standing, double chance)
 {
-    cs_doc_add(document, cs_say_way_standing(document, goal, standing),
-               standing->result == CS_TARGET_MET      ? CS_INK_GOOD
+    if (standing->result == CS_TARGET_NONE) {
+        cs_doc_add(document, cs_doc_fixed(document, CS_T_WAYS_UNTESTED), CS_INK_DOUBT, 0);
+        return;
+    }
+    const bool is_met = standing->result == CS_TARGET_MET, is_sure = chance >= CS_NEARLY_ALL;
+    const char *result = is_met && !is_sure ? CS_SAID(document, CS_T_WAYS_MET_IN,
+                                                      {"cases", cs_say_cases(document, chance)})
+                                            : cs_target_words[standing->result];
+    cs_doc_add(document, cs_say_with(document, cs_say_way_value(document, goal, standing), result),
+               is_met && is_sure                      ? CS_INK_GOOD
                : standing->result == CS_TARGET_MISSED ? CS_INK_BAD
                                                       : CS_INK_DOUBT,
                0);

@@ -22,9 +22,9 @@ void cs_tell_way_purchases(struct cs_document *document, const struct cs_archite
 void cs_tell_ways(struct cs_document *document, const struct cs_sizing_comparison *comparison,
                   bool is_terminal);
 
-/* The next cell, in the ink of its result. */
+/* The next cell, in the ink of its result. `chance`: the share of plausible cases that meet it. */
 void cs_tell_way_standing(struct cs_document *document, const struct cs_goal *goal,
-                          const struct cs_goal_standing *standing);
+                          const struct cs_goal_standing *standing, double chance);
 
 /* The diagram of a way's design. */
 void cs_tell_way_diagram(struct cs_document *document, const struct cs_way *way);

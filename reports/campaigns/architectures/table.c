@@ -34,12 +34,9 @@ static const char *say_time(const struct cs_document *words, double us)
     return us > 0.0 ? cs_say_roughly(words->arena, us) : cs_doc_fixed(words, CS_T_WAYS_NONE);
 }
 
-const char *cs_say_way_standing(const struct cs_document *words, const struct cs_goal *goal,
-                                const struct cs_goal_standing *standing)
+const char *cs_say_way_value(const struct cs_document *words, const struct cs_goal *goal,
+                             const struct cs_goal_standing *standing)
 {
-    if (standing->result == CS_TARGET_NONE) {
-        return cs_doc_fixed(words, CS_T_WAYS_UNTESTED);
-    }
     bool is_data = goal->kind == CS_GOAL_DATA_LOSS && goal->unstored == NULL;
     const char *value = standing->all.lasts ? cs_doc_fixed(words, is_data ? CS_T_WAYS_ALL_DATA
                                                                           : CS_T_WAYS_UNTIL_REPAIR)
@@ -53,7 +50,7 @@ const char *cs_say_way_standing(const struct cs_document *words, const struct cs
                                           {"span", say_time(words, (double)standing->all.at_most)}),
                                   standing->all.tasks);
     }
-    return cs_say_with(words, value, cs_target_words[standing->result]);
+    return value;
 }
 
 /* ---- A cell of each row ---- */

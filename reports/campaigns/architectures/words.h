@@ -53,9 +53,9 @@ const char *cs_say_upgrades(const struct cs_document *words, const struct cs_upg
 /* Its purchases and changes, for one cell. */
 const char *cs_say_way_parts(const struct cs_document *words, const struct cs_way *way);
 
-/* "2 h 5 min (missed)" */
-const char *cs_say_way_standing(const struct cs_document *words, const struct cs_goal *goal,
-                                const struct cs_goal_standing *standing);
+/* "2 h 5 min", of a goal that was tested. */
+const char *cs_say_way_value(const struct cs_document *words, const struct cs_goal *goal,
+                             const struct cs_goal_standing *standing);
 
 /* ---- verdict.c ---- */
 

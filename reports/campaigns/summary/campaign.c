@@ -1,4 +1,5 @@
 /* The summary of a campaign. */
+#include <math.h>
 #include <string.h>
 
 #include "reports/campaigns/subjects.h"
@@ -83,12 +84,13 @@ static const char *say_cameras(const struct cs_document *words, const struct cs_
 {
     const struct cs_sizing *full = sizing->full != NULL ? sizing->full : sizing;
     uint64_t total = 0, of_worst = 0;
-    double sum = 0, most = 0;
+    double sum = 0, most = 0, least = INFINITY;
     const char *area = NULL;
     for (size_t i = 0; i < full->n_services; i++) {
         const struct cs_sizing_service *it = &full->services[i];
         total += (uint64_t)it->cameras;
         sum += it->cameras * downtime_of(it);
+        least = it->cameras > 0 ? fmin(least, downtime_of(it)) : least;
         if (it->cameras > 0 && downtime_of(it) >= most) {
             of_worst = downtime_of(it) > most ? 0 : of_worst;
             area = of_worst == 0 || cs_same_text(area, it->area) ? it->area : NULL;
@@ -102,7 +104,8 @@ static const char *say_cameras(const struct cs_document *words, const struct cs_
     const char *count = cs_say_whole(words->arena, total);
     const char *worst = CS_SAID(words, CS_T_CAMERAS_OF, {"total", count},
                                 {"count", cs_say_whole(words->arena, of_worst)});
-    return CS_SAID(words, of_worst == total ? CS_T_FRONT_CAMERAS_ALIKE : CS_T_FRONT_CAMERAS,
+    const bool are_alike = most <= 1.02 * least; /* assumed: such a difference is noise */
+    return CS_SAID(words, are_alike ? CS_T_FRONT_CAMERAS_ALIKE : CS_T_FRONT_CAMERAS,
                    {"total", count}, {"mean", cs_say_roughly(words->arena, sum / (double)total)},
                    {"most", cs_say_roughly(words->arena, most)},
                    {"cameras", area == NULL ? worst

@@ -243,7 +243,7 @@ static const char *say_rates(const struct cs_document *words,
     for (size_t i = 0; i < count; i++) {
         for (size_t j = 0; j < sizings[i]->n_processes; j++) {
             const struct cs_sizing_process *process = &sizings[i]->processes[j];
-            bool happens = strcmp(process->every, "never") != 0;
+            bool happens = cs_has_rate(process);
             total += happens;
             assumed += happens && cs_sizing_is_assumed(process->provenance);
         }

@@ -45,19 +45,15 @@ static void find_rows(struct timeline *timeline)
     timeline->rows = CS_NEW_ARRAY(timeline->brief.arena, struct row, services->n_rows + 1);
     for (size_t i = 0; i < services->n_rows; i++) {
         const struct cs_summary_row *row = &services->rows[i];
-        bool is_due = row->served != NULL && row->served->n_outages > 0 &&
+        const char *name = row->harm != NULL ? row->name : row->service;
+        bool is_due = name != NULL && row->served != NULL && row->served->n_outages > 0 &&
                       (i < services->n_main || row->served == services->lead);
         for (size_t k = 0; is_due && k < timeline->n_rows; k++) {
             is_due = timeline->rows[k].served != row->served;
         }
         if (is_due) {
-            const bool is_for_data = row->harm == NULL && row->target != NULL &&
-                                     row->target->kind == CS_TARGET_DATA;
             timeline->rows[timeline->n_rows++] = (struct row){
-                row->served,
-                is_for_data
-                    ? cs_summary_name(timeline->summary->report, services, row->served, row->count)
-                    : row->name,
+                row->served, name,
                 row->harm != NULL ? 0 : cs_missed_limit(services->targets, row->served->told->id),
                 cs_row_is_loss(row) ? cs_summary_figure(timeline->summary->report, row) : NULL};
         }

@@ -84,8 +84,8 @@ Test(subjects, standbys_are_recommended_only_if_they_help_the_worst_servers)
 #define ADVISE                                                                                     \
     "@ campaign d.json --years 100 --width 999 --target Recording=99.999% --set 'Failures={"       \
     "\"Defaults\":false,\"RoomFailure\":{\"Every\":\"exponential(1y)\",\"Repair\":\"1h\"}}' "      \
-    "--set ForcingDelay=never --report r.csv"
-    EXPECT(INIT("d.json", LOPSIDED "--standby-pool 1") ADVISE, "misses its target", "!Effect");
+    "--set ForcingDelay=never --details"
+    EXPECT(INIT("d.json", LOPSIDED "--standby-pool 1") ADVISE, "misses its target", "!Effect  ");
     EXPECT("rm d.json; " INIT("d.json", "--rooms 2 --recording-servers 4 --standby-pool 2") ADVISE,
            "Effect    Recording (worst server): 2 min ");
 }
