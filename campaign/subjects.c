@@ -20,6 +20,11 @@ static const char *without_kind(const char *id)
     return strchr(id, '/') + 1;
 }
 
+bool cs_subject_is_whole(const struct cs_subject *subject)
+{
+    return subject->n_services > 1 && strcmp(subject->id, subject->services[0]) != 0;
+}
+
 /* Names a subject that has several servers, or one of several. */
 static void name_servers(struct listing *l, const struct cs_server_pool *class,
                          struct cs_subject *subject)

@@ -18,6 +18,9 @@ struct cs_subject {
     size_t n_services;
 };
 
+/* Whether it has several servers, and all of their type. Only then is its `short_name` enough. */
+bool cs_subject_is_whole(const struct cs_subject *subject);
+
 struct cs_subject_list {
     const struct cs_subject *list;
     size_t count;

@@ -180,6 +180,14 @@ static int add_targets(const struct cs_args *args, const char *json, const char 
     return CS_EXIT_HELD;
 }
 
+static bool places_cameras(struct cs_arena *arena, const char *json)
+{
+    const struct cs_source *source = cs_source_of_bytes(arena, "", CS_SOURCE_DESIGN, json,
+                                                        strlen(json), NULL);
+    const struct cs_design *design = cs_source_design(arena, source, CS_NO_CHANGES, NULL);
+    return design != NULL && design->xprotect.places_cameras;
+}
+
 /* A real system's design names no product or edition that nobody gave. */
 static int apply_table(const struct cs_args *args, const struct cs_first *first,
                        struct cs_recorders_job *table, struct cs_text *design)
@@ -203,6 +211,10 @@ static int apply_table(const struct cs_args *args, const struct cs_first *first,
     const int status = cs_recorders_apply(args->arena, table, source,
                                           (struct cs_changes){unknown, count});
     design->length = 0;
+    if (status == CS_EXIT_HELD && first->local_cameras && first->sites == 1 &&
+        !places_cameras(args->arena, table->json)) {
+        return cs_usage_error(args, "--local-cameras: the table has no sites: add the column Site");
+    }
     if (status == CS_EXIT_HELD && first->table_targets != NULL) {
         return add_targets(args, table->json, first->table_targets, design);
     }

@@ -172,7 +172,7 @@ static const char *take_place(struct cs_arena *arena, const struct cs_first *fir
     return cs_first_choose(arena, letters, CS_LEN(letters), answer, place);
 }
 
-static const char one_place[] = "the design has one place: add --rooms 2 or --sites 2";
+static const char one_place[] = "the nodes have one place: add --rooms 2 or --sites 2";
 
 const char *cs_first_take_witness_in(struct cs_arena *arena, struct cs_first *first,
                                      const char *answer)
@@ -245,7 +245,7 @@ const char *cs_first_take_local_cameras(struct cs_arena *arena, struct cs_first 
                                         const char *answer)
 {
     const char *wrong = cs_first_yes(arena, answer, &first->local_cameras);
-    return first->local_cameras && (first->recorders == 0 || first->sites == 1)
+    return first->local_cameras && !first->has_table && (first->recorders == 0 || first->sites == 1)
                ? "cameras are placed in the sites of recording servers: choose --template xprotect "
                  "and --sites 2"
                : wrong;

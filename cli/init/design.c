@@ -564,7 +564,9 @@ static void add_recorders(const struct cs_first *first, struct cs_edit *edit, cJ
                         : CS_NONE,
                     i <= first->hot_standbys ? standby_name(edit, i) : NULL);
         cs_edit_set(edit, it, "'CameraSite':$",
-                    first->local_cameras ? place_name(first, edit, (i - 1) % first->places) : NULL);
+                    first->local_cameras && first->sites > 1
+                        ? place_name(first, edit, (i - 1) % first->places)
+                        : NULL);
         if (first->failover_groups && i > reserved) {
             join_groups(first, edit, it, i);
         }

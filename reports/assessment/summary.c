@@ -14,7 +14,9 @@ static const char *name_of(const struct cs_document *words, const struct cs_subj
     if (subject->n_services == 1) {
         return cs_service_label(words, subject->services[0]);
     }
-    for (int side = 0; side < CS_BOTH; side++) {
+    const bool names_both = subject->n_services == 2 && row->services[CS_BEFORE]->n_members == 2 &&
+                            !cs_subject_is_whole(subject);
+    for (int side = 0; !names_both && side < CS_BOTH; side++) {
         if (row->services[side]->n_members < subject->n_services) {
             return CS_SAID(words, CS_T_FRONT_WORST_OF, {"name", subject->short_name},
                            {"count", cs_doc_number(words, subject->n_services)});
@@ -46,13 +48,8 @@ static struct cs_subject_row subject_row(const struct cs_assessment_summary *sum
             row.allowed = cs_say_roughly(words->arena, (double)goal->allowed);
         }
     }
-    bool is_unique = subject->n_services > 1;
-    for (size_t s = 0; s < assessment->n_subjects; s++) {
-        is_unique = is_unique && (s == place || strcmp(assessment->subjects[s].short_name,
-                                                       subject->short_name) != 0);
-    }
     row.name = name_of(words, subject, &row);
-    row.in_text = is_unique ? subject->short_name : row.name;
+    row.in_text = cs_subject_is_whole(subject) ? subject->short_name : row.name;
     row.name = cs_doc_sentence(words, row.name);
     return row;
 }

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "scenarios/reader/unquoted.h"
+#include "sim/base/spelling.h"
 
 const char *const cs_scenario_members[] = {"$schema", "title",  "description", "cites",    "design",
                                            "changes", "until",  "startsAt",    "startsOn", "seed",
@@ -95,6 +96,15 @@ bool cs_override_unquoted(struct cs_text *out, const char *change)
     cs_json_free(json);
     cs_arena_free(arena);
     return is_same;
+}
+
+const char *cs_override_for_shell(struct cs_arena *arena, const char *change)
+{
+    struct cs_text text = {0};
+    if (!cs_override_unquoted(&text, change)) {
+        cs_text_puts(&text, change);
+    }
+    return cs_text_keep(arena, &text);
 }
 
 void cs_override_quoted(struct cs_text *out, const char *change)
@@ -357,8 +367,9 @@ static void open_target(struct cs_reader *reader, const struct cs_override *over
 {
     const cJSON *target = cs_json_member(targets, name);
     if (cJSON_IsString(target)) {
-        const char *member = strchr(target->valuestring, '%') != NULL ? "Availability"
-                                                                      : "LongestOutage";
+        struct cs_decimal percent;
+        const char *member = cs_percent_read(target->valuestring, &percent) ? "Availability"
+                                                                            : "LongestOutage";
         cJSON *limit = cs_json_string(reader->json, override->place, target->valuestring);
         cJSON *object = cs_json_object(reader->json, override->place);
         cs_json_put(reader->json, targets, name, override->place, object);

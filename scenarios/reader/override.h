@@ -24,6 +24,9 @@ CS_MUST_USE bool cs_override_read(struct cs_reader *reader, const char *set, con
  * False, and nothing is added, if there is none, as for a name with a comma or of digits alone. */
 CS_MUST_USE bool cs_override_unquoted(struct cs_text *out, const char *change);
 
+/* That spelling if there is one, else `change`. The arena's. */
+const char *cs_override_for_shell(struct cs_arena *arena, const char *change);
+
 /* Adds `change`. A list or object that is spelt as cs_override_unquoted spells it gets its quotes
  * back: it becomes JSON without blanks. */
 void cs_override_quoted(struct cs_text *out, const char *change);

@@ -116,6 +116,9 @@ struct cs_candidate cs_candidate_of(enum cs_remedy_id remedy);
 /* The remedy's title for no design in particular, with capitals for what it is about. */
 const char *cs_remedy_title(struct cs_arena *arena, enum cs_remedy_id remedy);
 
+/* The arena's. */
+const char *cs_candidate_title(struct cs_arena *arena, const struct cs_candidate *candidate);
+
 /* A recommendation with the candidate's id, texts, changes and price in the design, and no figures.
  * Without changes it is one that was not simulated. */
 struct cs_advice cs_advice_of(struct cs_arena *arena, const struct cs_design *design,

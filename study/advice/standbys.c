@@ -54,7 +54,9 @@ struct siting {
     const struct cs_design *design;
     int like; /* a recording server */
     int places[CS_DOMAINS_MAX], n_places;
+    int branch; /* a further place, for the standby of its one server; CS_NONE */
     int unreplaced[CS_DOMAINS_MAX]; /* recording servers without a standby when the domain fails */
+    int local[CS_DOMAINS_MAX]; /* recording servers in need of one whose cameras are in the site */
     int added[CS_DOMAINS_MAX];
     int number;                /* in the last new name */
     bool is_for_any_domain;    /* there are more than the run's own failure needs */
@@ -68,6 +70,7 @@ static void list_places(struct siting *s)
     const struct cs_infrastructure *all = &s->design->infrastructure;
     bool is_place[CS_DOMAINS_MAX] = {false};
     bool has_type[CS_DOMAIN_TYPES] = {false};
+    bool has_inner_place[CS_DOMAINS_MAX] = {false};
     for (int i = 0; i < s->design->n_components; i++) {
         int domain = is_recorder(s->design, i) ? cs_component_domain(s->design, i) : CS_NONE;
         if (domain != CS_NONE && all->domains[domain].capacity > 0) {
@@ -75,10 +78,15 @@ static void list_places(struct siting *s)
         }
         if (domain != CS_NONE) {
             is_place[domain] = has_type[all->domains[domain].type] = true;
+            const int site = cs_domain_around(s->design, domain, CS_DOMAIN_SITE);
+            if (site != CS_NONE && site != domain) {
+                has_inner_place[site] = true;
+            }
         }
     }
     for (int d = 0; d < all->n_domains; d++) {
-        bool is_like = has_type[all->domains[d].type] && all->domains[d].capacity == 0;
+        bool is_like = has_type[all->domains[d].type] && all->domains[d].capacity == 0 &&
+                       !has_inner_place[d];
         for (int node = 0; is_like && node < s->design->n_nodes; node++) {
             is_place[d] = is_place[d] || all->domains[d].type == CS_DOMAIN_HOST ||
                           cs_domain_within(s->design, cs_machine_domain(s->design, node), d);
@@ -92,20 +100,42 @@ static void list_places(struct siting *s)
 /* False if the design has no recording server that can get a standby. */
 static bool begin_siting(const struct cs_evidence *e, struct siting *s)
 {
-    *s = (struct siting){.e = e, .design = e->scenario->design};
+    *s = (struct siting){.e = e, .design = e->scenario->design, .branch = CS_NONE};
     while (s->like < s->design->n_components && !is_recorder(s->design, s->like)) {
         s->like++;
     }
     list_places(s);
+    for (int i = 0; i < s->design->n_components; i++) {
+        const int site = s->design->components[i].recorder.camera_site - 1;
+        if (site != CS_NONE && s->design->components[i].recorder.hot_standby == CS_NONE &&
+            loses_recording(e, i)) {
+            s->local[site]++;
+        }
+    }
     return s->like < s->design->n_components;
 }
 
-/* How many unreplaced recording servers are in the domains that a standby at `place` survives. */
+/* Whether a standby at `place` is for the loss of the domain. It must survive that, and be in the
+ * site of the cameras if a place there does. */
+static bool is_for(const struct siting *s, int place, int domain)
+{
+    const int site = cs_domain_around(s->design, domain, CS_DOMAIN_SITE);
+    const bool is_far = site != CS_NONE && s->local[site] > 0 &&
+                        !cs_domain_within(s->design, place, site);
+    for (const int *it = s->places; is_far && it < s->places + s->n_places; it++) {
+        if (cs_domain_within(s->design, *it, site) && !cs_domain_within(s->design, *it, domain)) {
+            return false;
+        }
+    }
+    return !cs_domain_within(s->design, place, domain);
+}
+
+/* How many unreplaced recording servers are in the domains that a standby at `place` is for. */
 static int use_of(const struct siting *s, int place)
 {
     int use = 0;
     for (int d = 0; d < s->design->infrastructure.n_domains; d++) {
-        use += cs_domain_within(s->design, place, d) ? 0 : s->unreplaced[d];
+        use += s->unreplaced[d] > 0 && is_for(s, place, d) ? s->unreplaced[d] : 0;
     }
     return use;
 }
@@ -122,19 +152,29 @@ static int shortage_at(const struct siting *s, int place)
     return elsewhere - s->added[place];
 }
 
-/* Where a standby is of most use; of equal places that with the greatest shortage. CS_NONE: the
- * recording servers are in no fault domain. */
+/* How many recording servers have their cameras in the site of `place`, for each new standby there.
+ * Their video need not cross a link. */
+static double nearness_of(const struct siting *s, int place)
+{
+    const int site = cs_domain_around(s->design, place, CS_DOMAIN_SITE);
+    return site == CS_NONE ? 0.0 : s->local[site] / (1.0 + s->added[place]);
+}
+
+static bool is_better_place(const struct siting *s, int place, int other)
+{
+    const int use = use_of(s, place) - use_of(s, other);
+    const double nearness = nearness_of(s, place) - nearness_of(s, other);
+    return use != 0          ? use > 0
+           : nearness != 0.0 ? nearness > 0.0
+                             : shortage_at(s, place) > shortage_at(s, other);
+}
+
+/* CS_NONE: the recording servers are in no fault domain. */
 static int best_place(const struct siting *s)
 {
-    int best = CS_NONE;
-    int best_use = -1;
+    int best = s->branch;
     for (const int *place = s->places; place < s->places + s->n_places; place++) {
-        int use = use_of(s, *place);
-        if (best == CS_NONE || use > best_use ||
-            (use == best_use && shortage_at(s, *place) > shortage_at(s, best))) {
-            best = *place;
-            best_use = use;
-        }
+        best = best == CS_NONE || is_better_place(s, *place, best) ? *place : best;
     }
     return best;
 }
@@ -142,18 +182,22 @@ static int best_place(const struct siting *s)
 static void occupy(struct siting *s, int place)
 {
     for (int d = 0; place != CS_NONE && d < s->design->infrastructure.n_domains; d++) {
-        s->unreplaced[d] -= s->unreplaced[d] > 0 && !cs_domain_within(s->design, place, d);
+        s->unreplaced[d] -= s->unreplaced[d] > 0 && is_for(s, place, d);
         s->added[d] += d == place;
     }
 }
 
-/* Makes the next standby one for this recording server alone. */
+/* Makes the next standby one for this recording server alone. It may then be in the server's
+ * branch, and need not survive the site whose failure switches the cameras off. */
 static void aim_at(struct siting *s, int recorder)
 {
+    const int own = cs_component_domain(s->design, recorder);
     s->like = recorder;
     for (int d = 0; d < s->design->infrastructure.n_domains; d++) {
-        s->unreplaced[d] = cs_domain_within(s->design, cs_component_domain(s->design, recorder), d);
+        s->local[d] = d == s->design->components[recorder].recorder.camera_site - 1;
+        s->unreplaced[d] = s->local[d] == 0 && cs_domain_within(s->design, own, d);
     }
+    s->branch = own != CS_NONE && cs_is_in_branch(s->design, own) ? own : CS_NONE;
 }
 
 /* Adds a computer at the best place. Returns its name. */

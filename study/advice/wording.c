@@ -46,7 +46,7 @@ const char *cs_remedy_title(struct cs_arena *arena, enum cs_remedy_id remedy)
     return cs_advice_text(arena, cs_candidate_of(remedy).title, &any);
 }
 
-static const char *title_of(struct cs_arena *arena, const struct cs_candidate *candidate)
+const char *cs_candidate_title(struct cs_arena *arena, const struct cs_candidate *candidate)
 {
     const char *title = cs_advice_text(arena, candidate->title, &candidate->words);
     return candidate->words.where == NULL
@@ -61,11 +61,8 @@ struct cs_advice cs_advice_of(struct cs_arena *arena, const struct cs_design *de
     const char **changes = CS_NEW_ARRAY(arena, const char *, candidate->changes.count + 1);
     struct cs_text options = {0};
     for (size_t i = 0; i < candidate->changes.count; i++) {
-        struct cs_text unquoted = {0}; /* not every shell can pass on inner quotes */
         changes[i] = cs_change_text(arena, candidate->changes.list[i]);
-        bool is_bare = cs_override_unquoted(&unquoted, changes[i]);
-        cs_shell_option(&options, "set", is_bare ? unquoted.bytes : changes[i]);
-        cs_text_free(&unquoted);
+        cs_shell_option(&options, "set", cs_override_for_shell(arena, changes[i]));
     }
     const char *option = cs_text_keep(arena, &options);
     const struct cs_remedy *remedy = &cs_remedies[candidate->remedy];
@@ -80,7 +77,7 @@ struct cs_advice cs_advice_of(struct cs_arena *arena, const struct cs_design *de
         .purchases = candidate->purchases,
         .cents = cents,
         .price = cost == NULL ? NULL : cs_price_text(arena, cost, cents),
-        .title = title_of(arena, candidate),
+        .title = cs_candidate_title(arena, candidate),
         .drawback = cs_advice_text(arena, candidate->drawback, &candidate->words),
         .option = option + (option[0] == ' '),
         .changes = changes,

@@ -11,6 +11,7 @@ struct cs_made_changes {
     struct cs_arena *arena;
     struct cs_memo memo; /* of the root: for the design with its limits, once a search has begun */
     const struct cs_changes *changes; /* NULL: the set is not possible */
+    const char *title; /* of its last upgrade, if the earlier ones alter that; else NULL */
     struct cs_made_changes *with[CS_UPGRADES_MAX];
 };
 

@@ -17,14 +17,15 @@ struct cs_changes cs_changes_of_set(const struct cs_search *search, cs_upgrade_s
 }
 
 struct cs_combination *cs_combination_new(struct cs_arena *arena,
-                                          const struct cs_upgrades *upgrades, cs_upgrade_set set)
+                                          const struct cs_upgrades *upgrades, cs_upgrade_set set,
+                                          cs_upgrade_set whole)
 {
     struct cs_combination *combination = CS_NEW(arena, struct cs_combination);
     const struct cs_upgrade **list = CS_NEW_ARRAY(arena, const struct cs_upgrade *,
                                                   cs_count_upgrades(set) + 1);
     for (size_t i = 0; i < upgrades->count; i++) {
         if (cs_has_upgrade(set, i)) {
-            list[combination->n_upgrades++] = &upgrades->list[i];
+            list[combination->n_upgrades++] = cs_upgrade_within(arena, upgrades, whole, i);
         }
     }
     combination->upgrades = list;
@@ -99,7 +100,7 @@ static struct cs_screened *keep(const struct cs_search *search, cs_upgrade_set s
     struct cs_arena *arena = search->arena;
     const struct cs_goals *goals = &search->evaluator->goals;
     const size_t count = search->problem.n_goals;
-    struct cs_combination *combination = cs_combination_new(arena, search->upgrades, set);
+    struct cs_combination *combination = cs_combination_new(arena, search->upgrades, set, set);
     struct cs_screened *screened = CS_NEW(arena, struct cs_screened);
     *screened = (struct cs_screened){set, combination, CS_NEW_ARRAY(arena, double, count + 1),
                                      cs_causes_copy(arena, goals, it->causes), NULL};

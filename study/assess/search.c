@@ -100,7 +100,8 @@ const struct cs_confirmed *cs_search_confirm(struct cs_search *search, cs_upgrad
     if (it == NULL) {
         return NULL;
     }
-    struct cs_combination *combination = cs_combination_new(search->arena, search->upgrades, set);
+    struct cs_combination *combination = cs_combination_new(search->arena, search->upgrades, set,
+                                                            set);
     combination->downtimes = it->downtimes;
     combination->standings = it->judged.standings;
     combination->meets_all = it->result == CS_TARGET_MET;

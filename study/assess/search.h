@@ -81,9 +81,10 @@ const struct cs_confirmed *cs_confirmed_of(const struct cs_search *search, cs_up
 
 struct cs_changes cs_changes_of_set(const struct cs_search *search, cs_upgrade_set set);
 
-/* The upgrades of the set and their price, without figures. */
+/* The upgrades of the set, as they are made within `whole`, and their price, without figures. */
 struct cs_combination *cs_combination_new(struct cs_arena *arena,
-                                          const struct cs_upgrades *upgrades, cs_upgrade_set set);
+                                          const struct cs_upgrades *upgrades, cs_upgrade_set set,
+                                          cs_upgrade_set whole);
 
 /* ---- screening.c, for search.c ---- */
 

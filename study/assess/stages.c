@@ -217,7 +217,8 @@ bool cs_steps_add(const struct cs_ends *ends, struct cs_assessment *assessment)
     for (size_t i = 0; i < steps.count; i++) {
         const struct stage *to = &stages[i + 1];
         const struct cs_combination *own = cs_combination_new(
-            search->arena, search->upgrades, to->screened->set & ~stages[i].screened->set);
+            search->arena, search->upgrades, to->screened->set & ~stages[i].screened->set,
+            ends->after->set);
         reached = i + 1 == steps.count ? ends->after->combination
                                        : combination_of(ends, *to, reached, true);
         if (reached == NULL) {

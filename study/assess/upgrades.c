@@ -332,6 +332,7 @@ static bool keeps_price(const struct cs_candidate *recipe, int purchases)
 struct addition {
     bool fits;
     struct cs_changes changes;
+    const char *title; /* NULL: they are those of its recipe */
 };
 
 static void walk_addition(struct cs_memo_walk *walk, void *result)
@@ -344,6 +345,7 @@ static void walk_addition(struct cs_memo_walk *walk, void *result)
         list[i].value = cs_memo_text(walk, list[i].value);
     }
     it->changes.list = list;
+    it->title = cs_memo_text(walk, it->title);
 }
 
 static struct addition addition_of(const struct cs_upgrades *upgrades, struct cs_changes made,
@@ -361,20 +363,22 @@ static struct addition addition_of(const struct cs_upgrades *upgrades, struct cs
                keeps_price(recipe, candidate.purchases);
     }
     struct cs_changes own = recipe->changes;
+    const char *title = NULL;
     if (fits && !cs_same_changes(own, candidate.changes)) {
         struct cs_change *list = CS_NEW_ARRAY(arena, struct cs_change, candidate.changes.count + 1);
         for (size_t i = 0; i < candidate.changes.count; i++) {
             list[i] = cs_change_of(arena, cs_change_text(scratch, candidate.changes.list[i]));
         }
         own = (struct cs_changes){list, candidate.changes.count};
+        title = cs_arena_printf(arena, "%s", cs_candidate_title(scratch, &candidate));
     }
     cs_arena_free(scratch);
-    return (struct addition){fits, own};
+    return (struct addition){fits, own, title};
 }
 
-/* The changes with one more upgrade, in the memory's arena. NULL: it has no place after them. */
-static const struct cs_changes *extended(const struct cs_upgrades *upgrades, struct cs_changes made,
-                                         const struct cs_candidate *recipe, struct cs_memo memo)
+/* The changes with one more upgrade, in the memory's arena. */
+static struct cs_made_changes *extended(const struct cs_upgrades *upgrades, struct cs_changes made,
+                                        const struct cs_candidate *recipe, struct cs_memo memo)
 {
     struct cs_arena *arena = upgrades->recipes->made->arena;
     struct addition own;
@@ -387,7 +391,11 @@ static const struct cs_changes *extended(const struct cs_upgrades *upgrades, str
         cs_memo_keep(memo, walk_addition, &own);
     }
     const struct cs_changes all = cs_changes_joined(arena, made, own.changes);
-    return own.fits ? CS_COPY_ARRAY(arena, &all, 1) : NULL;
+    struct cs_made_changes *it = CS_NEW(arena, struct cs_made_changes);
+    it->arena = arena;
+    it->changes = own.fits ? CS_COPY_ARRAY(arena, &all, 1) : NULL;
+    it->title = own.title;
+    return it;
 }
 
 bool cs_upgrades_changes(const struct cs_upgrades *upgrades, cs_upgrade_set set,
@@ -402,11 +410,8 @@ bool cs_upgrades_changes(const struct cs_upgrades *upgrades, cs_upgrade_set set,
     for (; set != 0; set &= set - 1) {
         const size_t next = cs_first_upgrade(set);
         if (made->with[next] == NULL) {
-            const struct cs_changes *more = extended(upgrades, *changes, &recipes->of[next],
-                                                     recipes->made->memo);
-            made->with[next] = CS_NEW(made->arena, struct cs_made_changes);
-            made->with[next]->arena = made->arena;
-            made->with[next]->changes = more;
+            made->with[next] = extended(upgrades, *changes, &recipes->of[next],
+                                        recipes->made->memo);
         }
         made = made->with[next];
         if (made->changes == NULL) {
@@ -415,6 +420,33 @@ bool cs_upgrades_changes(const struct cs_upgrades *upgrades, cs_upgrade_set set,
         *changes = *made->changes;
     }
     return true;
+}
+
+const struct cs_upgrade *cs_upgrade_within(struct cs_arena *arena,
+                                           const struct cs_upgrades *upgrades, cs_upgrade_set set,
+                                           size_t place)
+{
+    struct cs_changes changes;
+    const bool is_possible = cs_upgrades_changes(upgrades, set, &changes);
+    CS_ASSERT(is_possible && cs_has_upgrade(set, place));
+    const struct cs_made_changes *made = upgrades->recipes->made;
+    for (size_t i = 0; i < place; i++) {
+        made = cs_has_upgrade(set, i) ? made->with[i] : made;
+    }
+    const size_t earlier = made == upgrades->recipes->made ? 0 : made->changes->count;
+    made = made->with[place];
+    if (made->title == NULL) {
+        return &upgrades->list[place];
+    }
+    struct cs_upgrade *upgrade = CS_COPY_ARRAY(arena, &upgrades->list[place], 1);
+    upgrade->title = made->title;
+    upgrade->n_changes = made->changes->count - earlier;
+    const char **own = CS_NEW_ARRAY(arena, const char *, upgrade->n_changes + 1);
+    for (size_t i = 0; i < upgrade->n_changes; i++) {
+        own[i] = cs_change_text(arena, changes.list[earlier + i]);
+    }
+    upgrade->changes = own;
+    return upgrade;
 }
 
 struct cs_price cs_upgrades_price(struct cs_arena *arena, const struct cs_upgrades *upgrades,
@@ -439,7 +471,11 @@ cs_upgrade_set cs_upgrades_of(const struct cs_upgrades *upgrades,
 {
     cs_upgrade_set set = 0;
     for (size_t i = 0; i < combination->n_upgrades; i++) {
-        set |= (cs_upgrade_set)1 << (combination->upgrades[i] - upgrades->list);
+        size_t place = 0;
+        while (strcmp(upgrades->list[place].id, combination->upgrades[i]->id) != 0) {
+            place++;
+        }
+        set |= cs_only(place);
     }
     return set;
 }

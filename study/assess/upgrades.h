@@ -65,6 +65,12 @@ CS_MUST_USE bool cs_upgrades_changes(const struct cs_upgrades *upgrades, cs_upgr
 struct cs_price cs_upgrades_price(struct cs_arena *arena, const struct cs_upgrades *upgrades,
                                   cs_upgrade_set set);
 
+/* An upgrade with the title and changes that it has in a possible set: after other changes, a new
+ * computer may go to another room. It is the list's or the arena's. */
+const struct cs_upgrade *cs_upgrade_within(struct cs_arena *arena,
+                                           const struct cs_upgrades *upgrades, cs_upgrade_set set,
+                                           size_t place);
+
 /* The set of a combination of this list's upgrades. */
 cs_upgrade_set cs_upgrades_of(const struct cs_upgrades *upgrades,
                               const struct cs_combination *combination);

@@ -8,25 +8,15 @@
 
 enum { REMEDIES_MOST = 256 };
 
-/* One spelling for a change with and without quotes. */
-static const char *spelling_of(struct cs_arena *arena, const char *set)
-{
-    struct cs_text text = {0};
-    if (!cs_override_unquoted(&text, set)) {
-        cs_text_puts(&text, set);
-    }
-    return cs_text_keep(arena, &text);
-}
-
 static bool is_exactly(struct cs_arena *arena, struct cs_changes changes, const char *const *sets,
                        size_t count)
 {
     bool same = changes.count == count;
     for (size_t i = 0; same && i < count; i++) {
-        const char *wanted = spelling_of(arena, cs_change_text(arena, changes.list[i]));
+        const char *wanted = cs_override_for_shell(arena, cs_change_text(arena, changes.list[i]));
         same = false;
         for (size_t k = 0; !same && k < count; k++) {
-            same = strcmp(wanted, spelling_of(arena, sets[k])) == 0;
+            same = strcmp(wanted, cs_override_for_shell(arena, sets[k])) == 0;
         }
     }
     return same;

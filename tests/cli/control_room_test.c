@@ -26,7 +26,7 @@ Test(control_room, init_places_it_or_keeps_it_from_the_witness)
               SITES("--control-room C --witness-in A") WORKSTATIONS);
     expect_of(2, "found \"D\", expected A, B or C", SITES("--control-room A,D 2>&1") "true");
     expect_of(2, "only XProtect has operators", "@ init design --rooms 2 --control-room A 2>&1");
-    expect_of(2, "the design has one place",
+    expect_of(2, "the nodes have one place",
               "@ init design --template xprotect --control-room A 2>&1");
 }
 

@@ -78,6 +78,9 @@ export const DOCTORS = {
     wiredLikeNeighbours: ofEach(/ --list/, 'changes', change => {
         change.set = ['Computers[+]={"Name": "NEW", "Network": "Elsewhere"}'];
     }),
+    stepsNamePlaces: of(/ assess /, ({ after }) => {
+        after.campaign += ' --set "Computers[+]={Name:FOREC9,FaultDomain:Elsewhere}"';
+    }),
     causesHaveRows: of(/ weak-points /, ({ findings }) => findings.shift()),
     rowsHaveTheirDowntime: ofEach(/ weak-points /, 'findings', row => { row.downtimePerYear_us *= 2; }),
     causesHaveTheirDowntime: ofEach(/ weak-points /, 'failures', ({ name, outages }) => {

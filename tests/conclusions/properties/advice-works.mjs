@@ -176,6 +176,17 @@ function wiredLikeNeighbours(sample, expect) {
     }
 }
 
+/** The steps name the place of each standby that the simulated design has. @type {Check} */
+function stepsNamePlaces(sample, expect) {
+    const assessment = assessed(sample);
+    const titles = assessment.summary.steps.map((/** @type {Json} */ step) => step.title).join('; ');
+    const unnamed = argumentsOf(assessment.after.campaign)
+        .flatMap(value => value.match(/^Computers\[\+\]=.*FOREC.*FaultDomain"?:"?([^,"}]+)/)?.[1] ?? [])
+        .filter(place => !['spread over', `in ${place}`, `on ${place}`].some(it => titles.includes(it)));
+    expect(unnamed.length === 0, `no step puts a standby in ${unnamed}`, assessment);
+}
+
 export default [
     printedEffect, printedEffectInYears, stepsHelp, noNewFindings, nothingThatExists, wiredLikeNeighbours,
+    stepsNamePlaces,
 ];
