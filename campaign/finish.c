@@ -116,6 +116,7 @@ static void add_budget(const struct finish *f, int place, const struct cs_tally_
                        struct cs_sizing_service *service)
 {
     int n = f->tally->n_causes;
+    const struct cs_server_pool *pool = cs_measures_pool(f->campaign->measures, place);
     double *left = f->left;
     double ignored = 0.0;
     cs_wide total = 0;
@@ -135,6 +136,7 @@ static void add_budget(const struct finish *f, int place, const struct cs_tally_
         cause->name = cause_name(f, c);
         cause->title = cs_cause_title(f->arena, f->campaign, place, c);
         cause->planned = is_planned(f, c);
+        cause->strikes_some = pool != NULL && pool->strikes_some[c];
         cause->outages = cs_weight_value(causes[c].outages) / f->sizing->years;
         cause->downtime_us = in_a_year(f, causes[c].downtime, &left[service->n_causes]);
         missing -= cause->downtime_us;

@@ -196,11 +196,26 @@ static int computer_struck(const struct cs_hazard *hazard)
                : CS_NONE;
 }
 
+static bool strikes_some(const struct finder *f, const struct cs_server_pool *pool,
+                         const struct cs_hazard *hazard)
+{
+    if (hazard == NULL || hazard->n_strikes == 0 || hazard->steps->verb != CS_V_FAIL_DOMAIN) {
+        return false;
+    }
+    int inside = 0;
+    for (int i = 0; i < pool->n_members; i++) {
+        const int domain = domain_of(f->design, component_of(f, pool->members[i])->computer);
+        inside += cs_domain_within(f->design, domain, hazard->steps->domain);
+    }
+    return inside > 0 && inside < pool->n_members;
+}
+
 static void join_causes(const struct finder *f, struct cs_server_pool *pool)
 {
     int count = f->measures->n_causes;
     int *causes = CS_NEW_ARRAY(f->arena, int, (size_t)count);
     bool *is_own = CS_NEW_ARRAY(f->arena, bool, (size_t)count);
+    bool *is_partial = CS_NEW_ARRAY(f->arena, bool, (size_t)count);
     bool *is_member = CS_NEW_ARRAY(f->arena, bool, (size_t)f->design->n_computers + 1);
     int firsts[CS_HAZARD_KINDS] = {0}; /* by kind: its first own cause + 1 */
     for (int i = 0; pool->n_members > 1 && i < pool->n_members; i++) {
@@ -214,6 +229,7 @@ static void join_causes(const struct finder *f, struct cs_server_pool *pool)
                                                                      : NULL;
         int computer = hazard != NULL ? computer_struck(hazard) : CS_NONE;
         is_own[c] = computer != CS_NONE && is_member[computer];
+        is_partial[c] = strikes_some(f, pool, hazard);
         if (is_own[c] && firsts[hazard->kind] == 0) {
             firsts[hazard->kind] = c + 1;
         }
@@ -221,6 +237,7 @@ static void join_causes(const struct finder *f, struct cs_server_pool *pool)
     }
     pool->causes = causes;
     pool->is_own = is_own;
+    pool->strikes_some = is_partial;
 }
 
 /* Adds the pool of those among the services first … end - 1 whose `like` is `leader`; with CS_NONE,

@@ -19,9 +19,10 @@ struct cs_server_pool {
     /* By cause: the one that it is counted with. The same failure of each member's own machine is
      * one cause. */
     const int *causes;
-    const bool *is_own; /* by cause: it is such a failure */
-    int whole;          /* the pool of all of its type: itself, or the one that it is a class of */
-    int n_classes;      /* these follow it; 0: its members are alike */
+    const bool *is_own;       /* by cause: it is such a failure */
+    const bool *strikes_some; /* by cause: a fault domain fails that has only some members */
+    int whole;     /* the pool of all of its type: itself, or the one that it is a class of */
+    int n_classes; /* these follow it; 0: its members are alike */
 };
 
 struct cs_pools {

@@ -1,4 +1,5 @@
 #include "campaign/sizing.h"
+#include "sim/base/caseless.h"
 
 #include <string.h>
 
@@ -23,6 +24,18 @@ enum cs_sizing_means cs_sizing_weigh(const struct cs_estimate *change, double do
 bool cs_has_rate(const struct cs_sizing_process *process)
 {
     return strcmp(process->every, "never") != 0;
+}
+
+bool cs_kind_has_rate(const struct cs_sizing *const *sizings, size_t count, const char *kind)
+{
+    bool has = false;
+    for (size_t i = 0; i < count; i++) {
+        for (size_t p = 0; p < sizings[i]->n_processes; p++) {
+            const struct cs_sizing_process *it = &sizings[i]->processes[p];
+            has = has || (cs_same_name(it->kind_title, kind) && cs_has_rate(it));
+        }
+    }
+    return has;
 }
 
 bool cs_sizing_can_fail(const struct cs_sizing *sizing)

@@ -32,6 +32,7 @@ struct cs_sizing_cause {
     const char *title;   /* its name for people, "server hardware failure (Cluster1)" */
     double outages;      /* a year */
     int64_t downtime_us; /* a year; those of a service add up to its own, exactly */
+    bool strikes_some;   /* only some servers of a pool: the figures are part of their mean */
     bool planned;        /* updates: work that somebody chose to do then */
 };
 
@@ -216,6 +217,10 @@ struct cs_sizing_process {
 
 /* False: it never happens in a campaign. */
 bool cs_has_rate(const struct cs_sizing_process *process);
+
+/* Whether any failure with this `kind_title` has a rate in any of the results. */
+struct cs_sizing;
+bool cs_kind_has_rate(const struct cs_sizing *const *sizings, size_t count, const char *kind);
 
 /* A failure that can be simulated, but has no rate: the campaign leaves it out. */
 struct cs_sizing_unrated {

@@ -181,6 +181,10 @@ static void see_risks(const struct cs_story *story, const struct cs_told *primar
                  cs_is_automatic(story, manual, end)
                      ? NULL
                      : cs_story_set(story, manual->id, "FailoverMode", end));
+    } else if (cs_is_automatic(story, replica, 0) && !cs_is_automatic(story, primary, end) &&
+               primary != cs_last_primary(story, replica->container, 0)) {
+        add_risk(risks, CS_RISK_NO_FAILBACK, node,
+                 cs_last_record(story, CS_KIND_STATE, primary->id, end));
     }
     add_risk(risks, CS_RISK_REPLICA_LOGIN, node, login);
 }

@@ -16,9 +16,7 @@ const char *cs_operators_assumption(struct cs_arena *arena, const struct cs_desi
     const struct cs_unplaced_operators open = cs_unplaced_operators(design);
     return open.n_places == 0 ? NULL
                               : CS_FILLED(arena, cs_languages[0], CS_T_OPERATORS_ASSUMED,
-                                          {"name", design->computers[open.computer].name},
-                                          {"first", name_of(design, open.places[0])},
-                                          {"second", name_of(design, open.places[1])});
+                                          {"name", design->computers[open.computer].name});
 }
 
 /* Operators seldom sit in a server room, so only its links matter to them. */

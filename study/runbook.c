@@ -1,12 +1,15 @@
 /* study/runbook.c: see runbook.h. */
 #include "study/runbook.h"
 
+#include <inttypes.h>
+
 #include "models/actions/actions.h"
 #include "models/actions/hazards.h"
 #include "models/actions/runbook.h"
 #include "models/actions/strikes.h"
 #include "models/pair/pair.h"
 #include "models/world.h"
+#include "study/faults/faults.h"
 #include "study/simulator.h"
 
 static cs_time mean_reaction(const struct cs_design *design)
@@ -107,4 +110,14 @@ struct cs_runbook cs_runbook_of(struct cs_arena *arena, const struct cs_scenario
     }
     cs_arena_free(scratch);
     return runbook;
+}
+
+const char *cs_runbook_action(struct cs_arena *arena, const struct cs_design *design,
+                              const struct cs_action_spec *step)
+{
+    struct cs_text json = {0};
+    cs_text_printf(&json, "{\"at\":\"%" PRId64 "m\"", (step->delay + CS_MINUTE - 1) / CS_MINUTE);
+    cs_fault_action_members(&json, design, step);
+    cs_text_puts(&json, ",\"mayHaveNoEffect\":true}");
+    return cs_text_keep(arena, &json);
 }

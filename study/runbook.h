@@ -20,4 +20,8 @@ struct cs_runbook {
 struct cs_runbook cs_runbook_of(struct cs_arena *arena, const struct cs_scenario *scenario,
                                 cs_task_set tasks);
 
+/* A step as an action of a scenario, in JSON, at the next whole minute. The arena's. */
+const char *cs_runbook_action(struct cs_arena *arena, const struct cs_design *design,
+                              const struct cs_action_spec *step);
+
 #endif

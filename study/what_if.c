@@ -354,8 +354,10 @@ const struct cs_source *cs_source_with_faults(struct cs_arena *arena,
     if (is_scenario || !changes_need_actions(source)) {
         what_if.complete = add_faults;
         what_if.context = kept;
+    } else if (faults->own_end > what_if.until) {
+        what_if.until = faults->own_end; /* the changes may add actions until then */
     }
-    const struct cs_scenario *usual = faults->has_own_end
+    const struct cs_scenario *usual = faults->own_end > 0
                                           ? NULL
                                           : cs_source_scenario(
                                                 arena, cs_source_what_if(arena, source, &what_if),

@@ -24,7 +24,7 @@ struct cs_named_faults {
     const struct cs_injection *list;
     size_t count;
     const char *title;
-    bool has_own_end; /* the caller ends the run, so late consequences needn't be looked for */
+    cs_time own_end; /* when the caller ends the run; 0: late consequences are looked for */
 };
 
 /* The source of a design, or of a scenario without actions, with these faults in each of its

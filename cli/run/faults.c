@@ -138,8 +138,11 @@ const struct cs_source *cs_open_with_faults(const struct cs_args *args, struct c
                                  "failure to its \"actions\"");
         return NULL;
     }
-    struct cs_named_faults faults = {.catalogue = cs_catalogue_of(arena, design),
-                                     .has_own_end = cs_args_has(args, "until")};
+    struct cs_named_faults faults = {.catalogue = cs_catalogue_of(arena, design)};
+    const char *until = cs_args_value(args, "until");
+    if (until != NULL && !cs_duration_read(until, &faults.own_end)) {
+        faults.own_end = 0; /* the run refuses it */
+    }
     if (!read_faults(args, arena, &faults)) {
         *status = CS_EXIT_USAGE;
         return NULL;

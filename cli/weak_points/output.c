@@ -111,13 +111,18 @@ static bool find_worst_effects(const struct cs_weak_output *output,
     return whole;
 }
 
-/* Adds recommendations to the rows that are shown. False when the user interrupted it. */
+/* Adds the operator's steps, and recommendations for the rows that are shown. False when the user
+ * interrupted it. */
 static bool advise(const struct cs_weak_output *output, const struct cs_analysis *analysis,
                    const struct cs_weak_report *report)
 {
     const struct cs_args *args = output->args;
     const struct cs_weak_points *points = report->points;
     struct cs_weak_points shown = *points;
+    /* The steps are actions, and --fault refuses a scenario that has any. */
+    if (cs_source_kind(analysis->source) != CS_FILE_SCENARIO) {
+        cs_weak_add_rescues(analysis->search, &shown);
+    }
     bool is_json = cs_args_has(args, "json"), is_quiet = cs_args_has(args, "quiet");
     if (output->row > 0) {
         if (output->row > points->n_findings || is_json || is_quiet) {

@@ -5,6 +5,7 @@
 #include "cli/warnings.h"
 #include "cli/weak_points/output.h"
 #include "reports/weak_points/summary.h"
+#include "sim/base/spelling.h"
 
 struct line {
     struct cs_arena *arena;
@@ -35,11 +36,13 @@ static int replay(const struct cs_args *args, const struct cs_analysis *analysis
 {
     enum { OWN_WORDS = 8 };
     const struct cs_placement *placement = row->finding->placement;
+    const struct cs_weak_rescue *rescue = &row->finding->rescue;
     size_t count = 0, moved = placement == NULL ? 0 : placement->n_changes;
     const struct cs_replay_option *options = cs_analysis_replay_options(analysis, &count);
-    struct line line = {
-        args->arena, CS_NEW_ARRAY(args->arena, char *, args->n_given + count + moved + OWN_WORDS),
-        0};
+    struct line line = {args->arena,
+                        CS_NEW_ARRAY(args->arena, char *,
+                                     args->n_given + count + moved + rescue->count + OWN_WORDS),
+                        0};
     for (size_t i = 0; i < count; i++) {
         add(&line, options[i].name, options[i].value);
     }
@@ -49,7 +52,12 @@ static int replay(const struct cs_args *args, const struct cs_analysis *analysis
     for (size_t i = 0; i < row->finding->n_steps; i++) {
         add(&line, "fault", row->faults[i]);
     }
-    add(&line, "until", row->until);
+    for (size_t i = 0; i < rescue->count; i++) {
+        add(&line, "set", rescue->changes[i]);
+    }
+    char until[32];
+    add(&line, "until",
+        rescue->count > 0 ? cs_duration_text(rescue->until, until, sizeof until) : row->until);
     if (row->finding->replication > 0) {
         add(&line, "replication",
             cs_arena_printf(args->arena, "%" PRIu32, row->finding->replication));

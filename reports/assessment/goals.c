@@ -14,10 +14,10 @@ static int gravity(enum cs_target_result result)
     return ranks[result];
 }
 
-enum cs_ink cs_goal_ink(enum cs_target_result result)
+enum cs_ink cs_goal_ink(enum cs_target_result result, const struct cs_single_standing *singles)
 {
     static const enum cs_ink inks[] = {CS_INK_GOOD, CS_INK_FAINT, CS_INK_DOUBT, CS_INK_BAD};
-    return inks[gravity(result)];
+    return singles->dark_servers > 0 ? CS_INK_DOUBT : inks[gravity(result)];
 }
 
 size_t cs_count_goals(const struct cs_assessment *assessment,

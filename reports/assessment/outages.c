@@ -140,7 +140,8 @@ const char *cs_say_exception(const struct cs_document *words, const struct cs_go
                          {"failure", say_types(words, missed)}, {"met", say_types(words, met)});
 }
 
-/* "a storage or site failure": the types that miss the limit; NULL: none does. */
+/* "a storage or site failure": the types that miss the limit; NULL: none does, or just the one that
+ * the target names. */
 static const char *say_missed_types(const struct cs_document *words, const struct cs_goal_row *row,
                                     int side)
 {
@@ -149,7 +150,8 @@ static const char *say_missed_types(const struct cs_document *words, const struc
         const bool is_missed = row->standings[side]->after[it->type].result == CS_TARGET_MISSED;
         missed |= is_missed ? 1U << it->type : 0;
     }
-    return missed == 0 ? NULL : say_types(words, missed);
+    const bool is_as_given = row->goal->given != CS_AFTER_OTHER && missed == 1U << row->goal->given;
+    return missed == 0 || is_as_given ? NULL : say_types(words, missed);
 }
 
 const char *cs_say_overall(const struct cs_assessment_summary *summary,

@@ -27,7 +27,7 @@ static void add_targets(const struct cs_assessment_layout *layout)
                                        {"target", row->target}));
         for (int side = 0; side < sides; side++) {
             cs_doc_add(document, cs_say_overall(layout->summary, row, side),
-                       cs_goal_ink(row->standings[side]->result), 0);
+                       cs_goal_ink(row->standings[side]->result, &row->standings[side]->all), 0);
         }
     }
     cs_tell_optional(document, CS_INK_FAINT, document->is_screen ? rows->left_out : NULL);

@@ -224,6 +224,31 @@ bool cs_step_serves(const struct cs_assessment *assessment, size_t place, size_t
     return any;
 }
 
+/* The types of failure that the step brings within their own limits: "site failures". NULL unless
+ * one is the loss of a place, which is too rare to stand out in the downtime. */
+static const char *say_limited_types(const struct cs_assessment_summary *summary, size_t place)
+{
+    const struct cs_assessment *assessment = summary->assessment;
+    const struct cs_goal_standing *from = cs_step_reached(assessment, place)->standings;
+    const struct cs_goal_standing *to = cs_step_reached(assessment, place + 1)->standings;
+    const char *names[CS_AFTER_TYPES];
+    size_t count = 0;
+    bool has_place = false;
+    for (enum cs_failure_type type = CS_AFTER_NODE; type <= CS_AFTER_SITE; type++) {
+        bool meets = false;
+        for (size_t g = 0; g < assessment->n_goals; g++) {
+            meets = meets || (assessment->goals[g].given != CS_AFTER_OTHER &&
+                              from[g].after[type].result == CS_TARGET_MISSED &&
+                              to[g].after[type].result == CS_TARGET_MET);
+        }
+        if (meets) {
+            names[count++] = cs_plural_of(summary->words->arena, cs_failure_type_title(type));
+            has_place = type >= CS_AFTER_RACK;
+        }
+    }
+    return has_place ? cs_say_series(summary->words, names, count, CS_T_ASSESS_AND) : NULL;
+}
+
 /* Why a purchase is made that no target needs to get within its limit; NULL: one does. */
 static const char *say_progress(const struct cs_assessment_summary *summary, size_t place)
 {
@@ -264,7 +289,8 @@ static struct cs_change_row step_row(const struct cs_assessment_summary *summary
                                            : upgrade->drawback);
     }
 
-    const char *against = say_against(words, step);
+    const char *against = step->n_removes > 0 ? say_limited_types(summary, place) : NULL;
+    against = against != NULL ? against : say_against(words, step);
     against = against != NULL ? against : step->upgrades[0]->flaw;
     row.against = against != NULL ? against : "";
     row.title = say_title(words, step);

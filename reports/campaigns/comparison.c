@@ -323,18 +323,6 @@ static bool has_failure(const struct cs_sizing *sizing, const struct cs_sizing_p
     return false;
 }
 
-static bool is_rated_anywhere(const struct cs_sizing_comparison *comparison, const char *kind)
-{
-    bool is = false;
-    for (size_t i = 0; i < comparison->n_designs; i++) {
-        for (size_t p = 0; p < comparison->designs[i]->n_processes; p++) {
-            const struct cs_sizing_process *it = &comparison->designs[i]->processes[p];
-            is = is || (cs_same_text(it->kind_title, kind) && cs_has_rate(it));
-        }
-    }
-    return is;
-}
-
 /* The first design, without the failures that only others have a rate for. */
 static const struct cs_sizing *first_alone(struct cs_arena *arena,
                                            const struct cs_sizing_comparison *comparison)
@@ -345,7 +333,8 @@ static const struct cs_sizing *first_alone(struct cs_arena *arena,
     own->n_processes = 0;
     for (size_t p = 0; p < first->n_processes; p++) {
         const struct cs_sizing_process *it = &first->processes[p];
-        if (cs_has_rate(it) || !is_rated_anywhere(comparison, it->kind_title)) {
+        if (cs_has_rate(it) ||
+            !cs_kind_has_rate(comparison->designs, comparison->n_designs, it->kind_title)) {
             own->processes[own->n_processes++] = *it;
         }
     }

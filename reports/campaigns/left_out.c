@@ -75,18 +75,6 @@ static bool has_same_parts(const struct kind *a, const struct kind *b)
     return same;
 }
 
-static bool has_rate(const struct cs_sizing *const *sizings, size_t count, const char *kind)
-{
-    bool has = false;
-    for (size_t i = 0; i < count; i++) {
-        for (size_t p = 0; p < sizings[i]->n_processes; p++) {
-            const struct cs_sizing_process *it = &sizings[i]->processes[p];
-            has = has || (cs_same_name(it->kind_title, kind) && cs_has_rate(it));
-        }
-    }
-    return has;
-}
-
 /* Only the kinds, with their parts if other parts have a rate. */
 static void name_unrated(struct cs_document *document, const struct cs_sizing *const *sizings,
                          size_t n_sizings, const struct kind *kinds, size_t count)
@@ -94,7 +82,7 @@ static void name_unrated(struct cs_document *document, const struct cs_sizing *c
     const char *titles = NULL;
     for (const struct kind *it = kinds; it < kinds + count; it++) {
         titles = cs_join(document, titles, "; ",
-                         it->n_parts > 0 && has_rate(sizings, n_sizings, it->title)
+                         it->n_parts > 0 && cs_kind_has_rate(sizings, n_sizings, it->title)
                              ? CS_SAID(document, CS_T_WAYS_WITH, {"text", it->title},
                                        {"detail", cs_say_parts(document, it->parts, it->n_parts)})
                              : it->title);

@@ -51,7 +51,9 @@ static void say_verdict(struct cs_document *document, const struct cs_summary *s
     if (status > 1) {
         const char *why = cs_targets_unknown(document->report);
         cs_doc_text(document, CS_INK_DOUBT,
-                    why == NULL ? cs_doc_fixed(document, CS_T_FIRST_UNDECIDED)
+                    why == NULL ? cs_doc_fixed(document, summary->services.targets->is_cut_short
+                                                             ? CS_T_FIRST_CUT_SHORT
+                                                             : CS_T_FIRST_UNDECIDED)
                                 : FILLED(document, CS_T_FIRST_UNDECIDED_WHY, {"why", why}));
     }
     if (status == 0 && summary->missed[0] == '\0' && summary->problem != NULL) {

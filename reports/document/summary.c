@@ -929,8 +929,10 @@ static const char *problem_of(const struct cs_summary *summary)
     }
     if (report->judgement->exit_status > 1) {
         const char *unknown = cs_targets_unknown(report);
-        return unknown != NULL ? FILLED(report, CS_T_SENTENCE, {"text", unknown})
-                               : fixed(report, CS_T_LEAD_UNDECIDED);
+        return unknown != NULL
+                   ? FILLED(report, CS_T_SENTENCE, {"text", unknown})
+                   : fixed(report, summary->services.targets->is_cut_short ? CS_T_LEAD_CUT_SHORT
+                                                                           : CS_T_LEAD_UNDECIDED);
     }
     bool undone = cs_doc_answer_of(report).text == CS_T_ANSWER_PASS_UNDONE;
     if (undone && has_work(summary)) {
@@ -947,7 +949,9 @@ static void set_headline(struct cs_summary *summary)
     bool misses = summary->missed[0] != '\0';
     bool loses_data = misses && most_missed(&summary->services)->target->kind == CS_TARGET_DATA;
     const char *problem = loses_data ? summary->missed : summary->problem;
-    bool leads = problem != NULL && (loses_data || !misses);
+    bool is_cut_short = summary->report->judgement->exit_status > 1 &&
+                        summary->services.targets->is_cut_short;
+    bool leads = problem != NULL && (loses_data || !(misses || is_cut_short));
     struct cs_text text = {0};
     summary->headline = leads ? problem : summary->impact;
     if (summary->loss != NULL) {

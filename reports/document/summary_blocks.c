@@ -56,7 +56,9 @@ static enum cs_ink ink_of(const struct cs_summary_row *row, enum column column)
                                                   [CS_VERDICT_NOT_EXERCISED] = CS_INK_FAINT,
                                                   [CS_VERDICT_UNDECIDED] = CS_INK_DOUBT};
     if (column == FIGURE) {
-        return cs_row_is_loss(row) || (row->served != NULL && cs_doc_is_still_out(row->served))
+        const bool is_of_data = row->target != NULL && row->target->kind == CS_TARGET_DATA;
+        return cs_row_is_loss(row) ||
+                       (!is_of_data && row->served != NULL && cs_doc_is_still_out(row->served))
                    ? CS_INK_BAD
                    : CS_INK_BOLD;
     }

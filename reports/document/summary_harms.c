@@ -100,6 +100,9 @@ void cs_harm_rows_add(const struct cs_report *report, struct cs_summary_services
         CS_ASSERT(services->n_rows < room);
         const struct cs_summary_row row = row_of(report, services, &i);
         size_t at = row.harm->object == CS_HARM_TO_DATA ? 0 : services->n_main;
+        while (at > 0 && cs_target_is_untested(services->rows[at - 1].target)) {
+            at--;
+        }
         memmove(&services->rows[at + 1], &services->rows[at], (services->n_rows - at) * sizeof row);
         services->rows[at] = row;
         services->n_rows++;

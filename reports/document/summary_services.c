@@ -169,12 +169,6 @@ static bool is_replaced(const struct cs_report *report, const struct cs_served *
            cs_is_replaced(report->story, served, &served->outages[served->n_outages - 1]);
 }
 
-/* The row of such a target says nothing about outages. */
-static bool is_untested(const struct cs_target *target)
-{
-    return target != NULL && target->overall == CS_VERDICT_NOT_EXERCISED;
-}
-
 static bool shares_row(const struct cs_report *report, const struct cs_summary_row *row,
                        const struct cs_served *served, const struct cs_target *target)
 {
@@ -182,7 +176,7 @@ static bool shares_row(const struct cs_report *report, const struct cs_summary_r
         !cs_is_same_service_family(row->served->told->id, served->told->id)) {
         return false;
     }
-    return is_untested(target) ||
+    return cs_target_is_untested(target) ||
            ((row->served->n_outages > 0) == (served->n_outages > 0) &&
             cs_doc_is_still_out(row->served) == cs_doc_is_still_out(served) &&
             is_replaced(report, row->served) == is_replaced(report, served));
@@ -220,7 +214,7 @@ static void add_row(const struct cs_report *report, struct cs_summary_services *
         .count = 1};
 }
 
-/* The targets that are missed, or the others, in the order of their services. */
+/* The missed targets, or the others: a service's tested ones, or with NULL the rest. */
 static void add_targets(const struct cs_report *report, struct cs_summary_services *services,
                         const struct cs_summary_service *service, bool missed, bool *done)
 {
@@ -228,7 +222,9 @@ static void add_targets(const struct cs_report *report, struct cs_summary_servic
         const struct cs_target *target = &services->targets->list[i];
         bool is_due = !done[i] && (target->overall == CS_VERDICT_FAIL) == missed;
         if (is_due &&
-            (service == NULL || strcmp(target->subject, service->served->told->id) == 0)) {
+            (service == NULL ? !cs_target_is_exempt(services->targets, target)
+                             : !cs_target_is_untested(target) &&
+                                   strcmp(target->subject, service->served->told->id) == 0)) {
             add_row(report, services,
                     cs_served_used(cs_served_find(report->outages, target->subject)), target);
             done[i] = true;
@@ -239,7 +235,7 @@ static void add_targets(const struct cs_report *report, struct cs_summary_servic
 /* Whether a service was interrupted, and no row of a target says so. */
 static bool needs_row(const struct cs_targets *targets, const struct cs_summary_service *service)
 {
-    bool is_shown = service->target != NULL && !is_untested(service->target);
+    bool is_shown = service->target != NULL && !cs_target_is_untested(service->target);
     if (is_shown && service->target->after != CS_AFTER_OTHER) { /* it may count only a part */
         is_shown = false;
         for (const struct cs_target *it = targets->list; it < targets->list + targets->count;
@@ -275,7 +271,7 @@ static const char *row_name(const struct cs_report *report,
         }
     }
     const char *name = cs_summary_name(report, services, row->served, row->count);
-    return !differs || is_untested(row->target)
+    return !differs || cs_target_is_untested(row->target)
                ? name
                : FILLED(report, replaced ? CS_T_POOL_ROW : CS_T_POOL_ROW_BACK, {"name", name});
 }
@@ -312,7 +308,7 @@ static void list_rows(const struct cs_report *report, struct cs_summary_services
         const char *service = row->served == NULL ? NULL : row_name(report, services, row);
         row->name = service == NULL ? (target == NULL ? "" : target->name)
                                     : cs_arena_printf(arena, "%s%s", service, what);
-        row->service = is_untested(target) ? NULL : service;
+        row->service = cs_target_is_untested(target) ? NULL : service;
         services->n_main += i < MOST_ROWS && (i < FEW_ROWS || is_essential(row));
     }
 }
@@ -321,7 +317,12 @@ const char *cs_summary_figure(const struct cs_report *report, const struct cs_su
 {
     const struct cs_target *target = row->target;
     if (target != NULL && (row->served == NULL || !is_for_all_outages(target))) {
-        return cs_target_found(report, target);
+        const char *found = cs_target_found(report, target);
+        const bool is_ongoing = row->served != NULL && target->lasts &&
+                                !cs_target_is_untested(target) &&
+                                target->longest == row->served->longest &&
+                                cs_doc_longest(row->served)->lasts;
+        return is_ongoing ? FILLED(report, CS_T_FIRST_ONGOING, {"span", found}) : found;
     }
     const char *text = cs_row_is_loss(row) ? cs_loss_figure(report, row->harm)
                                            : cs_doc_downtime(report, row->served);
@@ -364,7 +365,7 @@ static const char *others_of(const struct cs_report *report,
         const struct cs_summary_row *row = &services->rows[i];
         targets += row->target != NULL;
         missed += row->target != NULL && row->target->overall == CS_VERDICT_FAIL;
-        if (row->served == NULL || is_untested(row->target)) {
+        if (row->served == NULL || cs_target_is_untested(row->target)) {
             continue;
         }
         if (cs_doc_is_still_out(row->served)) {
@@ -403,6 +404,19 @@ static size_t count_hit_runs(const struct cs_report *report,
     return count;
 }
 
+/* Whether a row of the table says that this server kept recording. */
+static bool is_shown_recording(const struct cs_report *report,
+                               const struct cs_summary_services *services,
+                               const struct cs_summary_service *service)
+{
+    bool is = false;
+    for (size_t i = 0; service->rank == CS_SERVICE_RECORDING && i < services->n_main; i++) {
+        is = is || (service->target != NULL && !cs_target_is_untested(service->target) &&
+                    shares_row(report, &services->rows[i], service->served, service->target));
+    }
+    return is;
+}
+
 /* The services that this run spares: those that other runs interrupt, or the rest. */
 static const char *spared_of(const struct cs_report *report,
                              const struct cs_summary_services *services, bool by_luck)
@@ -412,7 +426,8 @@ static const char *spared_of(const struct cs_report *report,
     for (size_t i = services->interrupted; i < services->count; i++) {
         done[i] = by_luck != (count_hit_runs(report, &services->list[i]) > 0) ||
                   (!by_luck &&
-                   cs_is_harmed(report->story, &services->harms, services->list[i].served));
+                   (cs_is_harmed(report->story, &services->harms, services->list[i].served) ||
+                    is_shown_recording(report, services, &services->list[i])));
     }
     for (size_t i = services->interrupted; i < services->count; i++) {
         const struct cs_served *served = services->list[i].served;

@@ -166,6 +166,8 @@ const struct cs_targets *cs_targets_find(const struct cs_report *report)
                 found->missed += rank == MISSED;
                 found->undecided += target.overall == CS_VERDICT_UNDECIDED;
                 found->untested += rank == UNTESTED;
+                found->is_cut_short |= target.overall == CS_VERDICT_UNDECIDED && target.lasts &&
+                                       !report->story->is_real;
             }
         }
     }
@@ -180,6 +182,17 @@ bool cs_target_is_alike(const struct cs_target *one, const struct cs_target *oth
     return one->kind == other->kind && one->after == other->after &&
            length == strcspn(other->subject, ",") &&
            strncmp(one->subject, other->subject, length) == 0;
+}
+
+bool cs_target_is_exempt(const struct cs_targets *targets, const struct cs_target *target)
+{
+    bool is = false;
+    for (size_t i = 0; !is && cs_target_is_untested(target) && i < targets->count; i++) {
+        const struct cs_target *other = &targets->list[i];
+        is = !cs_target_is_untested(other) && other->limit == target->limit &&
+             cs_target_is_alike(other, target);
+    }
+    return is;
 }
 
 static bool has_verdict(const struct cs_target *target, enum cs_verdict verdict)
@@ -215,7 +228,8 @@ size_t cs_targets_asked(const struct cs_targets *targets, enum cs_verdict verdic
 {
     size_t count = 0;
     for (size_t i = 0; i < targets->count; i++) {
-        bool counts = has_verdict(&targets->list[i], verdict);
+        bool counts = has_verdict(&targets->list[i], verdict) &&
+                      !cs_target_is_exempt(targets, &targets->list[i]);
         for (size_t j = 0; counts && j < i; j++) {
             counts = !has_verdict(&targets->list[j], verdict) ||
                      !cs_target_is_alike(&targets->list[j], &targets->list[i]);

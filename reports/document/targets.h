@@ -32,12 +32,19 @@ struct cs_targets {
      * were not tested last. */
     struct cs_target *list;
     size_t count, missed, undecided, untested;
+    bool is_cut_short;             /* one is undecided because the run ends during an outage */
     size_t expectations, failures; /* of the judgement: those that the targets are, and so many of
                                     * them that failed */
 };
 
 /* The arena is the story's. */
 const struct cs_targets *cs_targets_find(const struct cs_report *report);
+
+/* The row of such a target says nothing about outages. False for NULL. */
+static inline bool cs_target_is_untested(const struct cs_target *target)
+{
+    return target != NULL && target->overall == CS_VERDICT_NOT_EXERCISED;
+}
 
 /* Whether some repetitions meet it, and others miss it. */
 static inline bool cs_target_varies(const struct cs_target *target)
@@ -48,6 +55,9 @@ static inline bool cs_target_varies(const struct cs_target *target)
 /* Whether both are for the same service on different servers: "Recording, Recording Server REC1" is
  * one of several. People ask for such targets once, and count them once. */
 bool cs_target_is_alike(const struct cs_target *one, const struct cs_target *other);
+
+/* Whether it is untested while another like it is tested, as for a control room that is lost. */
+bool cs_target_is_exempt(const struct cs_targets *targets, const struct cs_target *target);
 
 /* How many people have asked for, of those that were tested; with this verdict, or CS_VERDICTS. */
 size_t cs_targets_asked(const struct cs_targets *targets, enum cs_verdict verdict);

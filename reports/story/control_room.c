@@ -70,10 +70,7 @@ const char *cs_control_rooms_text(const struct cs_story *story, const struct cs_
     for (size_t i = 0; i < rooms->count; i++) {
         const char *there = difference(story, &own, &rooms->list[i]);
         matters = matters || there != NULL;
-        text = cs_arena_printf(
-            story->arena, "%s %s", text,
-            there != NULL ? there
-                          : FILLED(story, CS_T_OPERATORS_SAME, {"place", rooms->list[i].place}));
+        text = there == NULL ? text : cs_arena_printf(story->arena, "%s %s", text, there);
     }
     return matters ? text : NULL;
 }

@@ -103,7 +103,7 @@ static void add_effects(const struct cs_weak_layout *layout, const struct cs_wea
     yearly = row->downtime == NULL ? CS_T_WEAK_YEARLY_ENDLESS : yearly;
     const struct cs_placement *placement = row->finding->placement;
     const struct fact facts[] = {
-        {CS_T_WEAK_UNAVAILABLE, layout->paper == NULL ? outages : NULL},
+        {CS_T_WEAK_UNAVAILABLE, layout->paper == NULL && row->rescue == NULL ? outages : NULL},
         {CS_T_WEAK_WHEN, placement == NULL ? NULL : placement->condition},
         {CS_T_WEAK_COMPARED, row->alone},
         {CS_T_WEAK_TIMING, row->timing},
@@ -118,7 +118,7 @@ static void add_effects(const struct cs_weak_layout *layout, const struct cs_wea
         cs_doc_facts(document);
         cs_doc_fact(document, CS_T_WEAK_REASON, row->finding->reason);
         cs_doc_fact(document, CS_T_WEAK_WORST, row->finding->n_steps == 1 ? row->brief : NULL);
-        for (size_t i = 0; i < row->n_services; i++) {
+        for (size_t i = 0; row->rescue == NULL && i < row->n_services; i++) {
             cs_doc_add(document, i == 0 ? cs_doc_fixed(document, CS_T_WEAK_IN_REPLAY) : "",
                        CS_INK_FAINT, 0);
             cs_doc_add(document, row->services[i], CS_INK_PLAIN, 0);
@@ -169,7 +169,7 @@ void cs_weak_add_finding(const struct cs_weak_layout *layout, const struct cs_we
                         cs_doc_fixed(document, finding->is_new ? CS_T_WEAK_IS_NEW : change));
     }
     add_effects(layout, row);
-    add_command(layout, row->replay);
+    add_command(layout, row->rescue != NULL ? row->rescue : row->replay);
     for (size_t i = 1; i < row->n_lines; i++) {
         const struct cs_weak_line *line = &row->lines[i];
         if (line->is_named && line->missed && strcmp(line->replay, row->replay) != 0) {

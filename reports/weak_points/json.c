@@ -144,6 +144,7 @@ static void put_replay(struct cs_text *out, const struct cs_weak_row *row)
     put_real(out, "outagesPerYear", finding->outages_per_year, finding->outages_per_year > 0);
     cs_json_text(out, "forbidden", finding->forbidden);
     cs_json_text(out, "replay", row->replay);
+    cs_json_text(out, "replayWithOperator", row->rescue);
 }
 
 static void put_effects(struct cs_text *out, const struct cs_weak_row *row)

@@ -63,6 +63,7 @@ void cs_weak_print_finding(struct cs_paper *paper, const struct cs_weak_report *
  *              steps [failure, at_us], faults (values of --fault), until, until_us,
  *              replication (for --replication, unless it is 0),
  *              placement {condition, sets (values of --set)}, replay,
+ *              replayWithOperator (if a met limit depends on manual steps),
  *              recommendations (as `run` has them; missing if none was looked for)]
  *   failures   [name, title, cause, type, group, planned, standsFor, perYear, recovery, missed,
  *              outages (the worst)]

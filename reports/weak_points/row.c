@@ -4,6 +4,7 @@
 
 #include "reports/language/numbers.h"
 #include "reports/language/shell.h"
+#include "reports/language/tasks.h"
 #include "reports/weak_points/summary.h"
 
 enum { MOST_NAMES = 12, MOST_FAILURES = 8, FEW = 3 };
@@ -311,6 +312,19 @@ static const char *replay_of(struct cs_arena *arena, const char *file, const cha
     return cs_text_keep(arena, &out);
 }
 
+static const char *rescue_of(struct cs_arena *arena, const char *file, const char *options,
+                             struct cs_weak_outage run, const struct cs_weak_row *row)
+{
+    const struct cs_weak_rescue *rescue = &row->finding->rescue;
+    struct cs_text out = {0};
+    run.until = rescue->until;
+    cs_text_puts(&out, replay_of(arena, file, options, &run, row->faults));
+    for (size_t i = 0; i < rescue->count; i++) {
+        cs_shell_option(&out, "set", rescue->changes[i]);
+    }
+    return cs_text_keep(arena, &out);
+}
+
 const char *cs_weak_outage_replay(const struct cs_weak_summary *summary,
                                   const struct cs_weak_failure *failure,
                                   const struct cs_weak_outage *outage)
@@ -387,6 +401,12 @@ struct cs_weak_row cs_weak_row_make(const struct cs_weak_words *words,
                                        .replication = finding->replication,
                                        .until = finding->until};
     row.replay = replay_of(arena, points->file, options, &run, row.faults);
+    if (finding->rescue.count > 0) {
+        row.rescue = rescue_of(arena, points->file, options, run, &row);
+        row.ending = cs_say_with_tasks(
+            arena, words->language, row.ending,
+            finding->recovery == CS_RECOVERY_MANUAL ? finding->rescue.tasks : 0);
+    }
     for (size_t i = 0; i < finding->n_effects; i++) {
         const struct cs_weak_effect *effect = &finding->effects[i];
         row.lines[i].replay = replay_of(arena, points->file, options, effect->outage,

@@ -54,6 +54,7 @@ struct cs_weak_row {
     const char *faults[2];      /* the values of --fault; `finding->n_steps` of them */
     const char *until;          /* the value of --until */
     const char *replay;         /* the whole command */
+    const char *rescue;         /* the same with `finding->rescue`; NULL: there is none */
     const struct cs_advice *advice; /* the best recommendation; NULL: none */
     const struct cs_advice *alert;  /* of a latent failure, unless it is `advice`; else NULL */
     struct cs_weak_line *merged;    /* the named lines, as tables have them */

@@ -140,12 +140,8 @@ bool cs_propose_runbook(const struct cs_evidence *e, const struct cs_record *rec
                                                  : cs_runbook_of(e->arena, e->scenario, tasks);
     for (const struct cs_action_spec *it = runbook.steps;
          it != NULL && it < runbook.steps + runbook.count; it++) {
-        struct cs_text step = {0};
-        cs_text_printf(&step, "{\"at\":\"%" PRId64 "m\"", (it->delay + CS_MINUTE - 1) / CS_MINUTE);
-        cs_fault_action_members(&step, e->scenario->design, it);
-        cs_text_puts(&step, ",\"mayHaveNoEffect\":true}");
-        cs_candidate_set(e->arena, c, step.bytes, "actions[+]");
-        cs_text_free(&step);
+        cs_candidate_set(e->arena, c, cs_runbook_action(e->arena, e->scenario->design, it),
+                         "actions[+]");
     }
     c->words.name = cs_say_tasks(e->arena, cs_advice_language(), runbook.tasks);
     c->drawback = cs_has_task(runbook.tasks, CS_TASK_FORCE_FAILOVER) ? CS_T_ADVICE_RUNBOOK_LOSS_BUT

@@ -10,7 +10,10 @@
 #include "reports/language/outcome/pool.h"
 #include "reports/language/outcome/risks.h"
 #include "reports/language/outcome/story.h"
+#include "scenarios/reader/override.h"
+#include "scenarios/reader/source.h"
 #include "study/faults/duration.h"
+#include "study/runbook.h"
 #include "study/weak_points/search.h"
 
 static const struct cs_single *single_of(const struct cs_weak_search *search,
@@ -80,6 +83,41 @@ static void find_single_outages(struct cs_arena *arena, const struct cs_weak_sea
             outages[i].missed = outages[i].missed ||
                                 (worst[k].service == outages[i].service && worst[k].missed);
         }
+    }
+}
+
+static struct cs_weak_rescue rescue_of(struct cs_arena *arena, const struct cs_weak_search *search,
+                                       const struct cs_weak_finding *finding)
+{
+    const struct cs_weak_failure *failure = finding->steps[0].failure;
+    struct cs_variant variant = cs_weak_replay(arena, search, finding);
+    cs_task_set tasks = 0;
+    for (size_t i = 0; !failure->missed && i < failure->n_outages; i++) {
+        const struct cs_weak_outage *it = &failure->outages[i];
+        if (it->tasks != 0 && (!it->lasts || it->recovery == CS_RECOVERY_MANUAL)) {
+            const cs_time end = CS_FIRST_FAULT + (it->at_most / CS_HOUR + 1) * CS_HOUR;
+            variant.until = end > variant.until ? end : variant.until;
+            tasks |= it->tasks;
+        }
+    }
+    if (tasks == 0) {
+        return (struct cs_weak_rescue){0};
+    }
+    const struct cs_scenario *scenario = cs_variant_scenario(arena, &variant);
+    const struct cs_runbook runbook = cs_runbook_of(arena, scenario, tasks);
+    const char **changes = CS_NEW_ARRAY(arena, const char *, runbook.count + 1);
+    for (size_t i = 0; i < runbook.count; i++) {
+        const struct cs_change change = {
+            "actions[+]", cs_runbook_action(arena, scenario->design, &runbook.steps[i])};
+        changes[i] = cs_override_for_shell(arena, cs_change_text(arena, change));
+    }
+    return (struct cs_weak_rescue){changes, runbook.count, runbook.tasks, variant.until};
+}
+
+void cs_weak_add_rescues(const struct cs_weak_search *search, struct cs_weak_points *points)
+{
+    for (size_t i = 0; i < points->in_list[CS_WEAK_SINGLE]; i++) {
+        points->findings[i].rescue = rescue_of(search->arena, search, &points->findings[i]);
     }
 }
 
@@ -266,11 +304,16 @@ static void explain_delay(const struct cs_weak_search *search, const struct cs_o
     finding->cause = delay->kind;
     finding->reason = cs_delay_text(story, delay,
                                     single_of(search, is_of_last ? last : finding->steps)->words);
+    const bool is_bare = delay->blocker.reason == CS_B_FAULT; /* the title has it */
+    if (is_bare && finding->outages->lasts) {
+        finding->reason = story->language->texts[CS_T_FINDING_UNHANDLED];
+    }
     const struct cs_pool_result pool = cs_pool_find(story, outages);
     if (pool.failed < 2 || pool.not_replaced == 0) {
         return;
     }
-    if (delay == cs_delay_like(delays, CS_B_NO_STANDBY)) {
+    if ((is_bare && finding->outages->service->rank == CS_SERVICE_VIDEO) ||
+        delay == cs_delay_like(delays, CS_B_NO_STANDBY)) {
         finding->reason = pool.text;
     } else if (delay == cs_delay_like(delays, CS_B_UNMANAGED)) {
         finding->reason = cs_arena_printf(story->arena, "%s %s", finding->reason, pool.text);

@@ -190,6 +190,14 @@ struct cs_weak_step {
     cs_time at; /* since the start of the run; the first is at the default time of --fault */
 };
 
+/* The steps of an operator that keep the outage of a single failure within its limit. */
+struct cs_weak_rescue {
+    const char **changes; /* values of --set that add them to the replay */
+    size_t count;         /* 0: no met limit depends on any */
+    cs_task_set tasks;
+    cs_time until; /* the end of that replay */
+};
+
 /* A row: one kind of failure of equal parts, or pairs that are symmetric or have the same cause.
  * Its outages are those of its replay, which is the worst of them. */
 struct cs_weak_finding {
@@ -205,6 +213,7 @@ struct cs_weak_finding {
     /* Of the replay. That of a single failure is the worst for the first service. */
     uint32_t replication;
     const struct cs_placement *placement;
+    struct cs_weak_rescue rescue;
     bool names_placement; /* the title ends with its condition */
     /* At least one, the most important first. Of two steps: first what is worse than alone. */
     const struct cs_weak_outage *outages;

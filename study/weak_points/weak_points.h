@@ -42,6 +42,9 @@ struct cs_weak_points *cs_weak_search_result(const struct cs_weak_search *search
  * Neither is partial. */
 void cs_weak_points_compare(struct cs_weak_points *points, struct cs_weak_points *earlier);
 
+/* Sets `rescue` in the rows of the search's result. The texts are the search's. */
+void cs_weak_add_rescues(const struct cs_weak_search *search, struct cs_weak_points *points);
+
 /* The replay of a finding of the search's result; its faults are the arena's. */
 struct cs_variant cs_weak_replay(struct cs_arena *arena, const struct cs_weak_search *search,
                                  const struct cs_weak_finding *finding);

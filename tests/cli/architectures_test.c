@@ -344,8 +344,9 @@ Test(architectures, a_pair_gets_its_checker_in_the_room_of_the_operators)
 Test(architectures, the_table_of_targets_breaks_no_word)
 {
     expect(SERVER COMPARE TWO_WAYS
-           "--target 'Log in=99.9%' --target 'Configuration=data loss 1h' --details --width 80",
-           0, "\n  Configuration ");
+           "--target 'Log in=99.9%' --target 'Configuration=data loss 1h' --details --width 80 "
+           "| grep -A1 '^  Configuration ' | grep -o '^  (data loss 1 h)'",
+           0, "(data loss 1 h)");
 }
 
 Test(architectures, one_of_two_control_rooms_survives_the_loss_of_a_room)

@@ -171,3 +171,71 @@ Test(recovery, no_design_is_chosen_if_each_misses_a_target_that_another_meets)
            "@ compare a.json b.json --years 300 --target 'Log in=99.96%' --target Recording=99.99%",
            0, "Choose by the targets that each design meets");
 }
+
+Test(recovery, a_replay_has_the_steps_that_a_met_limit_depends_on)
+{
+    expect(RECOVERY "@ weak-points d.json --show 1 --width 900", 0,
+           "with forced quorum and a forced failover");
+    expect("c=$(@ weak-points d.json --single-only --json --set OperatorReaction=2h "
+           "--target 'SQL Server=site 4h' | jq -r '.findings[0].replayWithOperator'); "
+           "eval \"@ ${c#clustersim}\"",
+           0, "The target is met");
+    expect("echo '{\"title\":\"T\",\"design\":\"d.json\",\"until\":\"20m\"}' >s.json; @ "
+           "weak-points s.json --show 1",
+           4, "The cluster is down");
+}
+
+Test(recovery, a_group_is_at_risk_until_it_has_failed_back)
+{
+#define FAIL_OVER                                                                                  \
+    "@ run d.json --until 3h --width 900 --set 'actions=["                                         \
+    "{at:10m,do:Set-SqlAvailabilityReplica,node:N3,availabilityMode:SYNCHRONOUS_COMMIT},"          \
+    "{at:1h,do:Switch-SqlAvailabilityGroup,group:SQL Server,to:N3}]' --fault 'PowerLoss BACKUP1' "
+    expect(RECOVERY FAIL_OVER, 0,
+           "has not failed back, so a failover to N1 and N2 needs an operator");
+    expect(FAIL_OVER
+           "--set 'actions[+]={at:2h,do:Switch-SqlAvailabilityGroup,group:SQL Server,to:N2}' "
+           ">o && grep -c 'failed back' o",
+           1, "0\n");
+}
+
+Test(recovery, an_outage_that_outlasts_the_run_heads_its_report)
+{
+    expect(RECOVERY "@ run d.json --fault 'FailDomain Site A' --report r.md", 4,
+           "UNDECIDED: the run ends during an outage");
+    expect("grep -o -e 'will be unavailable' -e 'may still exceed' r.md", 0,
+           "will be unavailable\nmay still exceed\n");
+    expect("grep 'site failure' r.md", 0, "1 h, ongoing");
+}
+
+Test(recovery, the_sites_of_alike_recorders_are_one_cause)
+{
+    expect(SITES "--recording-servers 4 --target Recording=99.999% >o; "
+                 "@ campaign d.json --years 500 --width 900",
+           0, "Site power failure (any of 2)");
+}
+
+Test(recovery, a_table_has_harms_before_untested_targets_and_is_not_repeated)
+{
+    expect(SITES
+           "--recording-servers 2 --cameras 100 --target 'Recording=server 4h, room 5m' "
+           "--target 'Log in=storage 1h' >o; @ run d.json --fault 'PowerLoss REC1' --width 900 | "
+           "grep -o -e '^  Video from' -e 'Not tested$' -e 'Not affected.*REC2' | uniq | tr '\\n' "
+           ",; echo",
+           0, "Video from,Not tested,\n");
+}
+
+Test(recovery, the_target_of_a_lost_control_room_is_not_called_untested)
+{
+    expect(SITES "--control-room A,B --target 'Log in=site 15m' >o; "
+                 "@ run d.json --fault 'FailDomain Site B' | grep -e 'Not tested' -e 'target is "
+                 "met' | head -1",
+           0, "The target is met.\n");
+}
+
+Test(recovery, a_change_names_the_failure_that_it_is_bought_for)
+{
+    expect(SITES "--recording-servers 2 --target 'Recording=site 15m' >o; "
+                 "@ assess d.json --years 100 --forbid architecture --width 900 | grep '^  1 '",
+           0, "  site failures  ");
+}

@@ -39,7 +39,7 @@ static void add_causes(struct cs_arena *arena, const struct made_sizing *made,
         int64_t part = i + 1 == made->causes ? left : left / 2 + left / 7;
         const char *name = name_of(arena, made, failures, CS_LEN(failures), i);
         service->causes[i] = (struct cs_sizing_cause){
-            name, name, service->outages.value / (double)made->causes, part, false};
+            name, name, service->outages.value / (double)made->causes, part, false, false};
         left -= part;
     }
 }

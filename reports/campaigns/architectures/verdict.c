@@ -21,7 +21,7 @@ const char *cs_say_way_goal(const struct cs_document *words, const struct cs_sub
                             const struct cs_goal *goal)
 {
     const struct cs_subject *subject = &subjects[goal->subject];
-    return cs_say_with(words, subject->n_services > 1 ? subject->short_name : subject->name,
+    return cs_say_with(words, cs_subject_is_whole(subject) ? subject->short_name : subject->name,
                        goal->kind == CS_GOAL_DATA_LOSS
                            ? CS_SAID(words, CS_T_WAYS_LOSS_OF, {"text", goal->text})
                            : goal->text);
@@ -319,18 +319,24 @@ const char *cs_say_way_needs(const struct cs_document *words, const struct cs_wa
 static const char *say_reserve(const struct cs_document *words, const struct cs_architectures *all)
 {
     const struct cs_upgrade *setting = all->choice->reserve;
-    const char *list = NULL;
+    const char *list = NULL, *saving = NULL, *names = NULL;
     for (const struct cs_way *way = all->ways; way < all->ways + all->n_ways; way++) {
         setting = setting != NULL ? setting : way->reserve;
-        if (way->reserve != NULL && strcmp(way->reserve->id, setting->id) == 0) {
-            list = cs_join(words, list, ", ",
-                           cs_say_with(words, cs_say_roughly(words->arena, way->reserve_us),
-                                       cs_doc_fixed(words, way->type->title)));
+        if (way->reserve == NULL || strcmp(way->reserve->id, setting->id) != 0) {
+            continue;
         }
+        const char *own = cs_say_roughly(words->arena, way->reserve_us);
+        if (saving != NULL && strcmp(own, saving) != 0) {
+            list = cs_join(words, list, ", ", cs_say_with(words, saving, names));
+            names = NULL;
+        }
+        saving = own;
+        names = cs_join(words, names, ", ", cs_doc_fixed(words, way->type->title));
     }
-    return list == NULL
+    return saving == NULL
                ? NULL
-               : CS_SAID(words, CS_T_WAYS_RESERVE, {"text", setting->title}, {"list", list});
+               : CS_SAID(words, CS_T_WAYS_RESERVE, {"text", setting->title},
+                         {"list", cs_join(words, list, ", ", cs_say_with(words, saving, names))});
 }
 
 void cs_say_way_notes(const struct cs_document *words,

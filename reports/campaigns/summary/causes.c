@@ -30,6 +30,7 @@ struct kind {
     bool exists, is_shared; /* the design has one; one that the other design has, too */
     size_t count;           /* of those that interrupt the service */
     double rate;            /* of the same */
+    size_t partial;         /* of the same: those that strike only some servers of a pool */
 };
 
 static struct kind find_kind(struct cs_arena *arena, const struct cs_sizing *own,
@@ -47,6 +48,7 @@ static struct kind find_kind(struct cs_arena *arena, const struct cs_sizing *own
         for (size_t j = 0; j < service->n_causes; j++) {
             if (strcmp(service->causes[j].name, process->name) == 0) {
                 kind.count++;
+                kind.partial += service->causes[j].strikes_some;
                 kind.rate += rate_of(arena, process);
                 break;
             }
@@ -56,7 +58,8 @@ static struct kind find_kind(struct cs_arena *arena, const struct cs_sizing *own
 }
 
 /* All of a kind are one cause if many interrupt the service, or if each design has its own: then
- * the designs call their nodes or disks differently. */
+ * the designs call their nodes or disks differently. So are the places of a pool, because no
+ * server has a share of each. */
 static struct cause identify(const struct cs_document *words,
                              const struct cs_sizing *const *designs,
                              const struct cs_sizing_service *const *services, int side,
@@ -72,8 +75,8 @@ static struct cause identify(const struct cs_document *words,
     struct kind other = designs[0] == designs[1] ? own
                                                  : find_kind(arena, designs[!side], designs[side],
                                                              services[!side], kind);
-    if (own.count <= MANY_FAILURES && other.count <= MANY_FAILURES &&
-        (own.is_shared || !other.exists)) {
+    if (own.count <= MANY_FAILURES && other.count <= MANY_FAILURES && own.partial < 2 &&
+        other.partial < 2 && (own.is_shared || !other.exists)) {
         return (struct cause){.key = cause->name,
                               .title = cs_failure_title(arena, cause->title),
                               .rate = rate_of(arena, process)};
