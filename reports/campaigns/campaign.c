@@ -4,7 +4,6 @@
 #include "reports/campaigns/summary/layout.h"
 #include "reports/campaigns/summary/parts.h"
 #include "reports/document/advice.h"
-#include "reports/language/names.h"
 
 const char *cs_sizing_name(const struct cs_document *document, const char *subject)
 {
@@ -121,8 +120,7 @@ const char *cs_say_guess(const struct cs_document *document, const struct cs_siz
                ? guess->title
                : CS_SAID(document,
                          guess->about == CS_GUESS_REPAIR ? CS_T_SIZE_HOW_LONG : CS_T_SIZE_HOW_OFTEN,
-                         {"name", cs_plural_of(document->arena,
-                                               cs_failure_title(document->arena, guess->title))});
+                         {"name", cs_failure_title(document->arena, guess->title)});
 }
 
 /* ---- The whole ---- */

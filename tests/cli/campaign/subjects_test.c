@@ -194,9 +194,9 @@ Test(subjects, a_whole_and_its_parts_are_one_uncertain_value)
     EXPECT("@ compare d.json --set 'Storage.Controllers=[A,B]' --with Storage.Controllers=null "
            "--years 100 --width 999",
            "30 years in A, 5 years in B. Both follow from one assumption.",
-           "MTTR of storage failures. If it is 3 h 13 min, B has 35 min more");
+           "MTTR of storage failure. If it is 3 h 13 min, B has 35 min more");
     EXPECT("@ compare d.json --with Failures.StorageFailure.Every=30y --years 100 --width 999",
-           "MTBF of storage failures in A.", "!Both follow");
+           "MTBF of storage failure in A.", "!Both follow");
 }
 
 Test(subjects, the_advice_is_for_a_service_that_misses_its_target)

@@ -87,7 +87,7 @@ Test(years_targets, say_which_assumption_decides)
 {
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.96%' --width 999",
            "The target is met in 1 of 10 plausible cases.", "Plausible range: 3 to 15 h a year.",
-           "Find out first: the MTBF of storage failures (assumed: 5 years).");
+           "Find out first: the MTBF of storage failure (assumed: 5 years).");
 }
 
 Test(years_targets, are_in_files_and_survive_a_merge)
