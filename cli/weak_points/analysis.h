@@ -6,6 +6,7 @@
 #include "cli/input.h"
 #include "cli/parts.h"
 #include "cli/ranks.h"
+#include "reports/weak_points/summary.h"
 #include "study/weak_points/weak_points.h"
 
 struct cs_analysis {
@@ -28,10 +29,6 @@ CS_MUST_USE int cs_analysis_load(struct cs_analysis *analysis, const struct cs_a
 
 /* Whether an option changes the design or its runs: --set, --target and --seed. */
 bool cs_analysis_depends_on(const char *option);
-
-struct cs_replay_option {
-    const char *name, *value;
-};
 
 /* The options with which `run` makes the same runs of its file. The arena's of `asked`. */
 const struct cs_replay_option *cs_analysis_replay_options(const struct cs_analysis *analysis,

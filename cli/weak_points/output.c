@@ -119,19 +119,21 @@ static bool advise(const struct cs_weak_output *output, const struct cs_analysis
     const struct cs_args *args = output->args;
     const struct cs_weak_points *points = report->points;
     struct cs_weak_points shown = *points;
+    bool is_json = cs_args_has(args, "json"), is_quiet = cs_args_has(args, "quiet");
+    if (output->row > 0 ? output->row > points->n_findings
+                        : is_quiet && !is_json && output->reports.n_files == 0) {
+        return true;
+    }
+    if (output->row > 0) {
+        shown.findings += output->row - 1;
+        shown.n_findings = 1;
+    }
     /* The steps are actions, and --fault refuses a scenario that has any. */
     if (cs_source_kind(analysis->source) != CS_FILE_SCENARIO) {
         cs_weak_add_rescues(analysis->search, &shown);
     }
-    bool is_json = cs_args_has(args, "json"), is_quiet = cs_args_has(args, "quiet");
-    if (output->row > 0) {
-        if (output->row > points->n_findings || is_json || is_quiet) {
-            return true;
-        }
-        shown.findings += output->row - 1;
-        shown.n_findings = 1;
-    } else if (is_quiet && !is_json && output->reports.n_files == 0) {
-        return true;
+    if (output->row > 0 && (is_json || is_quiet)) {
+        return true; /* only the run is printed */
     }
     return cs_advise_weak_points(args->arena, analysis->source, analysis->search, &shown,
                                  &analysis->workers) &&

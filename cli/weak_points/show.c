@@ -34,35 +34,18 @@ static bool is_for_output(const char *option)
 static int replay(const struct cs_args *args, const struct cs_analysis *analysis,
                   const struct cs_weak_row *row)
 {
-    enum { OWN_WORDS = 8 };
-    const struct cs_placement *placement = row->finding->placement;
-    const struct cs_weak_rescue *rescue = &row->finding->rescue;
-    size_t count = 0, moved = placement == NULL ? 0 : placement->n_changes;
+    enum { OWN_WORDS = 3 }; /* "--", the file and NULL */
+    size_t count = 0;
     const struct cs_replay_option *options = cs_analysis_replay_options(analysis, &count);
-    struct line line = {args->arena,
-                        CS_NEW_ARRAY(args->arena, char *,
-                                     args->n_given + count + moved + rescue->count + OWN_WORDS),
-                        0};
+    struct line line = {
+        args->arena,
+        CS_NEW_ARRAY(args->arena, char *, args->n_given + count + row->shown.count + OWN_WORDS), 0};
     for (size_t i = 0; i < count; i++) {
         add(&line, options[i].name, options[i].value);
     }
-    for (size_t i = 0; i < moved; i++) {
-        add(&line, "set", placement->changes[i]);
+    for (size_t i = 0; i < row->shown.count; i++) {
+        add(&line, row->shown.options[i].name, row->shown.options[i].value);
     }
-    for (size_t i = 0; i < row->finding->n_steps; i++) {
-        add(&line, "fault", row->faults[i]);
-    }
-    for (size_t i = 0; i < rescue->count; i++) {
-        add(&line, "set", rescue->changes[i]);
-    }
-    char until[32];
-    add(&line, "until",
-        rescue->count > 0 ? cs_duration_text(rescue->until, until, sizeof until) : row->until);
-    if (row->finding->replication > 0) {
-        add(&line, "replication",
-            cs_arena_printf(args->arena, "%" PRIu32, row->finding->replication));
-    }
-    add(&line, "runs", "1");
     for (size_t i = 0; i < args->n_given; i++) {
         if (is_for_output(args->given[i].option->name)) {
             add(&line, args->given[i].option->name, args->given[i].value);

@@ -281,48 +281,54 @@ static const char *option_time(struct cs_arena *arena, cs_time time)
     return cs_arena_printf(arena, "%s", cs_duration_text(time, text, sizeof text));
 }
 
-static void begin_replay(struct cs_text *out, const char *file, const char *options)
+static void add_options(struct cs_weak_run *replay, const char *name, const char *const *values,
+                        size_t count)
 {
-    struct cs_text operand = {0};
-    bool looks_like_option = file[0] == '-' && file[1] != '\0';
-    cs_text_printf(&operand, "%s%s", looks_like_option ? "./" : "", file);
-    cs_text_puts(out, "clustersim run ");
-    cs_shell_word(out, operand.bytes, CS_SHELL_HERE);
-    cs_text_puts(out, options == NULL ? "" : options);
-    cs_text_free(&operand);
+    for (size_t i = 0; i < count; i++) {
+        replay->options[replay->count++] = (struct cs_replay_option){name, values[i]};
+    }
 }
 
 /* `run` has the placement, replication and end; `faults` are the values of --fault. */
-static const char *replay_of(struct cs_arena *arena, const char *file, const char *options,
-                             const struct cs_weak_outage *run, const char *const faults[2])
+static struct cs_weak_run options_of(struct cs_arena *arena, const struct cs_weak_outage *run,
+                                     const char *const faults[2], struct cs_weak_rescue rescue)
+{
+    enum { OTHERS = 5 }; /* two faults, --until, --replication and --runs */
+    const size_t moved = run->placement == NULL ? 0 : run->placement->n_changes;
+    const char *until = option_time(arena, rescue.count > 0 ? rescue.until : run->until);
+    const char *replication = cs_arena_printf(arena, "%" PRIu32, run->replication);
+    struct cs_weak_run replay = {
+        CS_NEW_ARRAY(arena, struct cs_replay_option, moved + rescue.count + OTHERS), 0};
+    add_options(&replay, "set", moved == 0 ? NULL : run->placement->changes, moved);
+    add_options(&replay, "fault", faults, faults[1] == NULL ? 1 : 2);
+    add_options(&replay, "until", &until, 1);
+    add_options(&replay, "replication", &replication, run->replication > 0 ? 1 : 0);
+    add_options(&replay, "runs", &(const char *){"1"}, 1);
+    add_options(&replay, "set", rescue.changes, rescue.count);
+    return replay;
+}
+
+static const char *command_of(struct cs_arena *arena, const char *file, const char *options,
+                              struct cs_weak_run replay)
 {
     struct cs_text out = {0};
-    begin_replay(&out, file, options);
-    for (size_t i = 0; run->placement != NULL && i < run->placement->n_changes; i++) {
-        cs_shell_option(&out, "set", run->placement->changes[i]);
+    const bool looks_like_option = file[0] == '-' && file[1] != '\0';
+    cs_text_puts(&out, "clustersim run ");
+    cs_shell_word(&out, looks_like_option ? cs_arena_printf(arena, "./%s", file) : file,
+                  CS_SHELL_HERE);
+    cs_text_puts(&out, options == NULL ? "" : options);
+    for (size_t i = 0; i < replay.count; i++) {
+        cs_shell_option(&out, replay.options[i].name, replay.options[i].value);
     }
-    for (size_t i = 0; i < 2 && faults[i] != NULL; i++) {
-        cs_shell_option(&out, "fault", faults[i]);
-    }
-    cs_shell_option(&out, "until", option_time(arena, run->until));
-    if (run->replication > 0) {
-        cs_shell_option(&out, "replication", cs_arena_printf(arena, "%" PRIu32, run->replication));
-    }
-    cs_shell_option(&out, "runs", "1");
     return cs_text_keep(arena, &out);
 }
 
-static const char *rescue_of(struct cs_arena *arena, const char *file, const char *options,
-                             struct cs_weak_outage run, const struct cs_weak_row *row)
+/* The command without the operator's steps. */
+static const char *replay_of(struct cs_arena *arena, const char *file, const char *options,
+                             const struct cs_weak_outage *run, const char *const faults[2])
 {
-    const struct cs_weak_rescue *rescue = &row->finding->rescue;
-    struct cs_text out = {0};
-    run.until = rescue->until;
-    cs_text_puts(&out, replay_of(arena, file, options, &run, row->faults));
-    for (size_t i = 0; i < rescue->count; i++) {
-        cs_shell_option(&out, "set", rescue->changes[i]);
-    }
-    return cs_text_keep(arena, &out);
+    return command_of(arena, file, options,
+                      options_of(arena, run, faults, (struct cs_weak_rescue){0}));
 }
 
 const char *cs_weak_outage_replay(const struct cs_weak_summary *summary,
@@ -401,8 +407,9 @@ struct cs_weak_row cs_weak_row_make(const struct cs_weak_words *words,
                                        .replication = finding->replication,
                                        .until = finding->until};
     row.replay = replay_of(arena, points->file, options, &run, row.faults);
+    row.shown = options_of(arena, &run, row.faults, finding->rescue);
     if (finding->rescue.count > 0) {
-        row.rescue = rescue_of(arena, points->file, options, run, &row);
+        row.rescue = command_of(arena, points->file, options, row.shown);
         row.ending = cs_say_with_tasks(
             arena, words->language, row.ending,
             finding->recovery == CS_RECOVERY_MANUAL ? finding->rescue.tasks : 0);

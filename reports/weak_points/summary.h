@@ -30,6 +30,17 @@ struct cs_weak_line {
 enum { CS_WEAK_MOST_LINES = 3 }; /* that are named */
 
 /* A finding in words. */
+/* An option of `run`; the name has no dashes. */
+struct cs_replay_option {
+    const char *name, *value;
+};
+
+/* The options that select one run of a search. */
+struct cs_weak_run {
+    struct cs_replay_option *options;
+    size_t count;
+};
+
 struct cs_weak_row {
     const struct cs_weak_finding *finding;
     const char *number;
@@ -55,6 +66,7 @@ struct cs_weak_row {
     const char *until;          /* the value of --until */
     const char *replay;         /* the whole command */
     const char *rescue;         /* the same with `finding->rescue`; NULL: there is none */
+    struct cs_weak_run shown;   /* the run of `rescue`, else of `replay` */
     const struct cs_advice *advice; /* the best recommendation; NULL: none */
     const struct cs_advice *alert;  /* of a latent failure, unless it is `advice`; else NULL */
     struct cs_weak_line *merged;    /* the named lines, as tables have them */

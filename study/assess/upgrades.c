@@ -474,6 +474,7 @@ cs_upgrade_set cs_upgrades_of(const struct cs_upgrades *upgrades,
         size_t place = 0;
         while (strcmp(upgrades->list[place].id, combination->upgrades[i]->id) != 0) {
             place++;
+            CS_ASSERT(place < upgrades->count);
         }
         set |= cs_only(place);
     }

@@ -116,7 +116,7 @@ static struct cs_weak_rescue rescue_of(struct cs_arena *arena, const struct cs_w
 
 void cs_weak_add_rescues(const struct cs_weak_search *search, struct cs_weak_points *points)
 {
-    for (size_t i = 0; i < points->in_list[CS_WEAK_SINGLE]; i++) {
+    for (size_t i = 0; i < points->n_findings && points->findings[i].kind == CS_WEAK_SINGLE; i++) {
         points->findings[i].rescue = rescue_of(search->arena, search, &points->findings[i]);
     }
 }
