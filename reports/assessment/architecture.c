@@ -11,6 +11,7 @@ static const struct {
     [CS_OTHER_CHEAPER] = {"cheaper", CS_T_WAYS_OTHER_IS_CHEAPER, CS_T_WAYS_OTHER_CHEAPER},
     [CS_OTHER_SMALLER] = {"cheaper", CS_T_WAYS_OTHER_NEEDS_LESS, CS_T_WAYS_OTHER_CHEAPER},
     [CS_OTHER_CLOSER] = {"closer", CS_T_WAYS_OTHER_IS_CLOSER, CS_T_WAYS_OTHER_CLOSER},
+    [CS_OTHER_DOCUMENTED] = {"closer", CS_T_WAYS_OTHER_IS_DOCUMENTED, CS_T_WAYS_OTHER_CHEAPER},
     [CS_OTHER_UNPRICED] = {"unpriced", CS_T_WAYS_OTHER_IS_UNPRICED, CS_T_WAYS_OTHER_CHEAPER}};
 
 const char *cs_say_other_architecture(const struct cs_assessment_summary *summary)
@@ -42,7 +43,11 @@ struct cs_alternative cs_other_architecture_row(const struct cs_assessment_summa
     const struct cs_document *words = summary->words;
     const struct cs_other_architecture *other = summary->assessment->architecture;
     return (struct cs_alternative){
-        CS_SAID(words, CS_T_WAYS_OTHER_INSTEAD,
+        CS_SAID(words,
+                cs_same_text(other->way.edition, other->present.edition)
+                    ? CS_T_WAYS_OTHER_INSTEAD
+                    : CS_T_WAYS_OTHER_INSTEAD_EDITION,
+                {"edition", other->way.edition},
                 {"name", cs_doc_sentence(words, cs_say_way(words, &other->way))}),
         cs_say_met(summary, other->way.standings),
         CS_SAID(words,

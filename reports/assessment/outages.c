@@ -214,6 +214,8 @@ static const char *say_gain(const struct cs_assessment_summary *summary, const s
                       : text == CS_T_ASSESS_GAIN_OFTEN ? say_frequency(summary, goal, it->misses)
                       : it->result == CS_TARGET_UNDECIDED
                           ? cs_doc_fixed(words, CS_T_ASSESS_NOT_KNOWN)
+                      : it->value > 0 && to->result == CS_TARGET_MET
+                          ? cs_say_worst(words, goal, it)
                           : say_outcome(summary, goal, it);
     }
     return cs_doc_sentence(

@@ -165,19 +165,16 @@ static const char *say_reason(const struct cs_assessment_summary *summary,
 {
     const struct cs_document *words = summary->words;
     const char *flaw = step->upgrades[0]->flaw;
-    const char *effects = cs_join(words, cs_say_single_gains(summary, from, step->reached, false),
-                                  " ", say_harm(summary, from, step->reached, step->is_same));
-    bool is_same = effects == NULL;
+    const char *gains = cs_say_single_gains(summary, from, step->reached, false);
+    const char *harm = say_harm(summary, from, step->reached, step->is_same);
+    bool is_same = gains == NULL;
     for (size_t s = 0; s < summary->assessment->n_subjects; s++) {
         is_same = is_same && step->is_same[s];
     }
     if (is_same && flaw != NULL) {
         return CS_SAID(words, CS_T_ASSESS_CORRECTS_ONLY, {"number", number}, {"flaw", flaw});
     }
-    const char *cause = say_cause(words, step, number);
-    return cause != NULL || effects == NULL
-               ? cs_join(words, cause, " ", effects)
-               : CS_SAID(words, CS_T_ASSESS_REASON, {"number", number}, {"reason", effects});
+    return cs_join(words, gains != NULL ? gains : say_cause(words, step, number), " ", harm);
 }
 
 static const char *say_target(const struct cs_assessment_summary *summary, size_t place)
@@ -186,25 +183,6 @@ static const char *say_target(const struct cs_assessment_summary *summary, size_
     return CS_SAID(summary->words, CS_T_ASSESS_WITH,
                    {"title", summary->subjects[goal->subject].in_text},
                    {"detail", cs_say_goal(summary->words, goal)});
-}
-
-/* Sentences on the targets that only the second design meets; NULL. */
-static const char *say_now_met(const struct cs_assessment_summary *summary,
-                               const struct cs_combination *from, const struct cs_combination *to)
-{
-    const struct cs_document *words = summary->words;
-    const char *text = NULL;
-    for (size_t i = 0; i < summary->assessment->n_goals; i++) {
-        const struct cs_goal *goal = &summary->assessment->goals[i];
-        if (from->standings[i].result != CS_TARGET_MET &&
-            to->standings[i].result == CS_TARGET_MET) {
-            text = cs_join(words, text, " ",
-                           CS_SAID(words, CS_T_ASSESS_NOW_MET,
-                                   {"name", summary->subjects[goal->subject].in_text},
-                                   {"target", cs_say_goal(words, goal)}));
-        }
-    }
-    return text;
 }
 
 bool cs_step_serves(const struct cs_assessment *assessment, size_t place, size_t goal)
@@ -281,7 +259,7 @@ static struct cs_change_row step_row(const struct cs_assessment_summary *summary
     row.number = cs_doc_number(words, place + 1);
     const char *reason = cs_join(words, say_reason(summary, from, step, row.number), " ",
                                  say_progress(summary, place));
-    const char *effect = say_now_met(summary, from, step->reached);
+    const char *effect = NULL;
     for (size_t i = 0; i < step->n_upgrades; i++) {
         const struct cs_upgrade *upgrade = step->upgrades[i];
         effect = cs_join(words, effect, " ",

@@ -53,8 +53,8 @@ struct cs_change_row {
     const char *gain, *downtime; /* of the assessment's `lead` */
     const char *met;             /* "2 of 3" targets */
     const char *against;         /* what it protects against: "service hangs" */
-    const char *reason; /* sentences: the cause that it removes, and its gain for single failures */
-    const char *effect; /* sentences: the targets that it meets, and its drawbacks */
+    const char *reason;          /* sentences: its gain for single failures, else what it removes */
+    const char *effect;          /* sentences: its drawbacks */
     bool meets_all;
 };
 

@@ -24,21 +24,27 @@ static void add_row(struct cs_document *document, const struct cs_change_row *ro
     for (size_t i = first; i < first + count; i++) {
         cs_tell_cell(document, (row->losses != NULL ? row->losses : row->figures)[i]);
     }
+    if (first == 0 && row->met[0] != '\0') {
+        cs_tell_cell(document, row->met);
+    }
 }
 
-/* With a column for each of `count` subjects. */
+/* With a column for each of `count` subjects. The first table also counts the met targets. */
 static void add_figures(const struct cs_assessment_layout *layout, size_t first, size_t count)
 {
     struct cs_document *document = layout->document;
     const struct cs_assessment_summary *summary = layout->summary;
-    struct cs_column columns[SUBJECT_COLUMNS + 1] = {
+    struct cs_column columns[SUBJECT_COLUMNS + 2] = {
         {cs_doc_fixed(document,
                       summary->shows_losses ? CS_T_ASSESS_STEPS_LOSE : CS_T_ASSESS_DOUBTS_ARE),
          CS_ALIGN_START, 1}};
     for (size_t i = 0; i < count; i++) {
         columns[1 + i] = (struct cs_column){summary->subjects[first + i].name, CS_ALIGN_END, 1};
     }
-    cs_doc_table(document, NULL, columns, count + 1);
+    columns[1 + count] = (struct cs_column){cs_doc_fixed(document, CS_T_WAYS_ROW_TARGETS),
+                                            CS_ALIGN_END, 0};
+    cs_doc_table(document, NULL, columns,
+                 count + (first == 0 && summary->start.met[0] != '\0' ? 2 : 1));
     add_row(document, &summary->start, first, count);
     for (size_t i = 0; i < summary->assessment->n_steps; i++) {
         add_row(document, &summary->steps[i], first, count);

@@ -364,6 +364,34 @@ static size_t place_of(const struct cs_summary_services *services, enum cs_servi
     return place;
 }
 
+/* If log-in is lost for good at some workstations only: how the others fare. Else NULL. */
+static const char *other_workstations(const struct cs_summary *summary)
+{
+    const struct cs_summary_services *services = &summary->services;
+    struct cs_name_list names = {0};
+    bool is_lost = false;
+    cs_time longest = 0;
+    for (size_t i = 0; i < services->count; i++) {
+        const struct cs_served *served = services->list[i].served;
+        const char *workstation = cs_service_workstation(served->told->id);
+        if (services->list[i].rank != CS_SERVICE_LOG_IN || workstation == NULL) {
+            continue;
+        }
+        if (cs_doc_is_still_out(served)) {
+            is_lost = true;
+        } else {
+            cs_name_list_add(&names, workstation);
+            longest = served->longest > longest ? served->longest : longest;
+        }
+    }
+    const char *list = cs_name_list_and(summary->report, &names);
+    return !is_lost || list[0] == '\0'
+               ? NULL
+               : FILLED(summary->report,
+                        longest > 0 ? CS_T_HEAD_OTHERS_LOG_IN_AGAIN : CS_T_HEAD_OTHERS_LOG_IN,
+                        {"names", list}, {"span", cs_doc_span(summary->report, longest)});
+}
+
 /* The most important service, log-in, and whether recording continued. */
 static const char *impact_of(const struct cs_summary *summary)
 {
@@ -390,7 +418,10 @@ static const char *impact_of(const struct cs_summary *summary)
     if (log_in > 0 && log_in < services->interrupted &&
         (cs_doc_is_still_out(services->list[log_in].served) ||
          services->list[0].rank < CS_SERVICE_LOG_IN)) {
-        say(&text, fate_of(summary, log_in, &until));
+        const char *others = services->list[log_in].lacks_workstation ? other_workstations(summary)
+                                                                      : NULL;
+        until = others != NULL ? NULL : until;
+        say(&text, others != NULL ? others : fate_of(summary, log_in, &until));
     }
     if (recording >= services->interrupted) { /* else nobody expects the video of all cameras */
         say(&text, cs_harm_sentence(report, part));
@@ -615,34 +646,6 @@ static void say_reactions(const struct cs_summary *summary, struct cs_text *out)
     }
 }
 
-/* If log-in is lost for good at some workstations only: how the others fare. */
-static void say_other_workstations(const struct cs_summary *summary, struct cs_text *out)
-{
-    const struct cs_summary_services *services = &summary->services;
-    struct cs_name_list names = {0};
-    bool is_lost = false;
-    cs_time longest = 0;
-    for (size_t i = 0; i < services->count; i++) {
-        const struct cs_served *served = services->list[i].served;
-        const char *workstation = cs_service_workstation(served->told->id);
-        if (services->list[i].rank != CS_SERVICE_LOG_IN || workstation == NULL) {
-            continue;
-        }
-        if (cs_doc_is_still_out(served)) {
-            is_lost = true;
-        } else {
-            cs_name_list_add(&names, workstation);
-            longest = served->longest > longest ? served->longest : longest;
-        }
-    }
-    const char *list = cs_name_list_and(summary->report, &names);
-    if (is_lost && list[0] != '\0') {
-        say(out, FILLED(summary->report,
-                        longest > 0 ? CS_T_HEAD_OTHERS_LOG_IN_AGAIN : CS_T_HEAD_OTHERS_LOG_IN,
-                        {"names", list}, {"span", cs_doc_span(summary->report, longest)}));
-    }
-}
-
 /* Live video outlasts the Management Server until the operators' tokens expire. */
 static void say_late_video(const struct cs_summary *summary, struct cs_text *out)
 {
@@ -657,6 +660,21 @@ static void say_late_video(const struct cs_summary *summary, struct cs_text *out
                             {"span", cs_doc_span(report, outage->from - summary->zero)}));
         }
     }
+}
+
+/* Whether the headline names all that is still out: the first service, and those like it. */
+static bool is_ending_known(const struct cs_summary *summary)
+{
+    const struct cs_summary_services *services = &summary->services;
+    bool is = summary->outage != NULL && summary->outage->lasts &&
+              cs_harm_row(services, CS_HARM_TO_DATABASE) == NULL &&
+              !cs_retry_is_pending(summary->report->story);
+    for (size_t i = 1; is && i < services->interrupted; i++) {
+        const struct cs_summary_service *it = &services->list[i];
+        is = !cs_doc_is_still_out(it->served) ||
+             (it->rank == services->list->rank && it->rank != CS_SERVICE_OTHER);
+    }
+    return is;
 }
 
 static const char *explanation_of(const struct cs_summary *summary)
@@ -686,9 +704,10 @@ static const char *explanation_of(const struct cs_summary *summary)
     if (earlier != NULL && !cs_served_is_down(earlier->served)) { /* else the ending has it */
         say(&text, cs_harm_sentence(report, earlier));
     }
-    say_other_workstations(summary, &text);
+    const char *others = other_workstations(summary);
+    say(&text, others != NULL && strstr(summary->impact, others) == NULL ? others : NULL);
     say_late_video(summary, &text);
-    say(&text, summary->ending.text);
+    say(&text, is_ending_known(summary) ? NULL : summary->ending.text);
     if (summary->outage != NULL && summary->ending.state != CS_FINAL_STILL_OUT &&
         !report->story->is_real && cs_replicas_text(report->story) != NULL &&
         cs_records_of(report->story, CS_KIND_LOSS).count == 0) {

@@ -19,6 +19,7 @@ struct cs_summary_service {
     enum cs_service_class rank;
     const struct cs_target *target;         /* for its outages; NULL: none */
     const struct cs_spread_service *spread; /* NULL: the run was not repeated */
+    bool lacks_workstation;                 /* at the end of the run */
 };
 
 /* A service that was interrupted, or a target. Recording servers with the same outcome share a

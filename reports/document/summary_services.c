@@ -1,6 +1,7 @@
 /* Which services were interrupted, in the order of their importance. */
 #include <string.h>
 
+#include "outcome/delays.h"
 #include "outcome/importance.h"
 #include "outcome/partial.h"
 #include "reports/document/summary.h"
@@ -87,6 +88,20 @@ const char *cs_name_list_and(const struct cs_report *report, struct cs_name_list
 
 /* ---- The order ---- */
 
+static bool lacks_workstation(const struct cs_story *story, const struct cs_served *served)
+{
+    if (cs_service_workstation(served->told->id) == NULL || !cs_doc_is_still_out(served)) {
+        return false;
+    }
+    const struct cs_delays *delays = cs_delays_find(story, served,
+                                                    &served->outages[served->n_outages - 1]);
+    bool lacks = false;
+    for (const struct cs_delay *it = delays->list; it < delays->list + delays->count; it++) {
+        lacks = lacks || (it->blocker.reason == CS_B_WORKSTATION && it->blocker.stands);
+    }
+    return lacks;
+}
+
 static void list_services(const struct cs_report *report, struct cs_summary_services *services)
 {
     struct cs_services_in_use used = cs_services_in_use(report->story, report->outages);
@@ -103,7 +118,8 @@ static void list_services(const struct cs_report *report, struct cs_summary_serv
         services->list[services->count++] = (struct cs_summary_service){
             served, cs_service_class_of(served->told->id),
             cs_targets_of(services->targets, served->told->id),
-            cs_spread_find(report->spread, served->told->id)};
+            cs_spread_find(report->spread, served->told->id),
+            lacks_workstation(report->story, served)};
         services->interrupted += served->n_outages > 0;
     }
     const struct cs_harm *worst = cs_harm_to(&services->harms, CS_HARM_TO_SERVICE);
@@ -248,9 +264,13 @@ static bool needs_row(const struct cs_targets *targets, const struct cs_summary_
     return service->served->n_outages > 0 && !is_shown;
 }
 
-static bool is_essential(const struct cs_summary_row *row)
+/* For a lost workstation, the row of log-in is enough. */
+static bool is_essential(const struct cs_summary_services *services,
+                         const struct cs_summary_service *service)
 {
-    return row->target != NULL || cs_service_class_of(row->served->told->id) != CS_SERVICE_OTHER;
+    return service->rank != CS_SERVICE_OTHER &&
+           (!service->lacks_workstation || service->rank == CS_SERVICE_LOG_IN ||
+            service->served == services->lead);
 }
 
 /* Where recording servers fared differently, the row of those that are back says how. */
@@ -288,14 +308,15 @@ static void list_rows(const struct cs_report *report, struct cs_summary_services
     for (size_t i = 0; i < services->count; i++) {
         const struct cs_summary_service *service = &services->list[i];
         add_targets(report, services, service, false, done);
-        if (needs_row(services->targets, service) && service->rank != CS_SERVICE_OTHER) {
+        if (needs_row(services->targets, service) && is_essential(services, service)) {
             add_row(report, services, service->served, NULL);
         }
     }
     add_targets(report, services, NULL, false, done);
+    const size_t essential = services->n_rows;
     for (size_t i = 0; i < services->interrupted; i++) {
         if (needs_row(services->targets, &services->list[i]) &&
-            services->list[i].rank == CS_SERVICE_OTHER) {
+            !is_essential(services, &services->list[i])) {
             add_row(report, services, services->list[i].served, NULL);
         }
     }
@@ -309,7 +330,7 @@ static void list_rows(const struct cs_report *report, struct cs_summary_services
         row->name = service == NULL ? (target == NULL ? "" : target->name)
                                     : cs_arena_printf(arena, "%s%s", service, what);
         row->service = cs_target_is_untested(target) ? NULL : service;
-        services->n_main += i < MOST_ROWS && (i < FEW_ROWS || is_essential(row));
+        services->n_main += i < MOST_ROWS && (i < FEW_ROWS || i < essential);
     }
 }
 

@@ -9,6 +9,7 @@
 #include "reports/language/language.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/replicas.h"
+#include "vocabulary/runbook.h"
 
 /* Assumed: no failover, restart or takeover takes longer, unless the trace announces its end. */
 #define SETTLED (30 * CS_MINUTE)
@@ -40,12 +41,26 @@ bool cs_retry_is_pending(const struct cs_story *story)
     return has_pending(story, true);
 }
 
+/* Whether the runbook has a step against a delay, and against each that blocks every node. */
+static bool has_procedure(const struct cs_delays *delays)
+{
+    bool has = false;
+    for (const struct cs_delay *it = delays->list; it < delays->list + delays->count; it++) {
+        if (cs_tasks_for(it->blocker.reason) != 0) {
+            has = true;
+        } else if (cs_blocker_has(it->blocker.reason, CS_BLOCKS_EVERY_NODE)) {
+            return false;
+        }
+    }
+    return has;
+}
+
 /* Whether a retry of the cluster could end it, or an operator. */
 static bool has_other_end(const struct cs_story *story, const struct cs_served *served,
                           const struct cs_outage *outage)
 {
     const struct cs_delays *delays = cs_delays_find(story, served, outage);
-    return cs_delays_have(delays, CS_BLOCKS_OPERATOR) ||
+    return cs_delays_have(delays, CS_BLOCKS_OPERATOR) || has_procedure(delays) ||
            (cs_retry_is_pending(story) && !cs_delays_have(delays, CS_BLOCKS_EVERY_NODE) &&
             cs_delay_like(delays, CS_B_STORAGE_CUT) == NULL);
 }

@@ -151,9 +151,14 @@ void cs_ways_choose(struct cs_arena *arena, const struct cs_contender *contender
     const struct rank *leader = &it.ranks[it.leader];
     result->n_equals = 0;
     result->has_all_prices = true;
+    result->wins_as_documented = false;
     for (const struct rank *own = it.ranks; own < it.ranks + count; own++) {
         if (compare_targets(own, leader) == 0) {
             result->n_equals++;
+            result->wins_as_documented |= leader->score.is_settled &&
+                                          own->downtime < leader->downtime &&
+                                          cs_prices_compare(&own->way->estimate,
+                                                            &leader->way->estimate) == 0;
             result->has_all_prices &= own->way->price.unpriced == 0 ||
                                       (own != leader &&
                                        own->way->price.cents > leader->way->price.cents);

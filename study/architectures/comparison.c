@@ -105,7 +105,6 @@ static void list_ways(struct cs_arena *arena, struct cs_ways *ways)
     }
     result->ways = list;
     result->n_ways = ways->count;
-    result->service_name = strchr(result->choice->service->subject, '/') + 1;
 }
 
 struct cs_compared_ways cs_ways_compare(struct cs_arena *arena,

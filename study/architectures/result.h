@@ -92,7 +92,6 @@ enum cs_choice_reason {
 
 struct cs_architectures {
     const char *title;                   /* of the design */
-    const char *service_name;            /* "Log in" */
     const struct cs_way *ways, *misfits; /* in the order of enum cs_way_id */
     size_t n_ways, n_misfits;
     const struct cs_way *as_designed; /* the user's file; NULL: the present way is that */
@@ -106,8 +105,9 @@ struct cs_architectures {
     const struct cs_way *choice;
     const struct cs_way *unpriced; /* the best that may be chosen once it has its prices; NULL */
     enum cs_choice_reason reason;
-    size_t n_equals;                       /* ways that meet as many targets, with the choice */
-    bool has_all_prices;                   /* of those, as far as they could change the choice */
+    size_t n_equals;         /* ways that meet as many targets, with the choice */
+    bool has_all_prices;     /* of those, as far as they could change the choice */
+    bool wins_as_documented; /* against a way that costs the same, and has less downtime */
     const struct cs_sizing_guess *measure; /* tells most about the choice; NULL: that is sure */
     const char *folder;   /* that has the designs, each as <id>.json; NULL: they aren't saved */
     const char *own_file; /* the user's, with its options, for a command */
@@ -122,7 +122,8 @@ struct cs_other_architecture {
         CS_OTHER_CHEAPER, /* it meets as many targets for less */
         CS_OTHER_SMALLER, /* the same with fewer purchases, where prices are missing */
         CS_OTHER_CLOSER, /* it does no worse for the targets, and has less downtime or costs less */
-        CS_OTHER_UNPRICED, /* whether it costs less depends on a missing price */
+        CS_OTHER_UNPRICED,   /* whether it costs less depends on a missing price */
+        CS_OTHER_DOCUMENTED, /* it costs the same, and Milestone documents it */
         CS_OTHER_REASONS
     } reason;
     struct cs_way present; /* with its changes, priced alike */

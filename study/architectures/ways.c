@@ -498,7 +498,8 @@ static enum cs_other_reason reason_for(const struct finding *f, const struct cs_
         return CS_OTHER_MEETS_MORE;
     }
     if (!score.is_settled || cs_prices_compare(&way->estimate, &present->estimate) >= 0) {
-        return CS_OTHER_CLOSER;
+        return score.is_settled && !present->type->is_documented ? CS_OTHER_DOCUMENTED
+                                                                 : CS_OTHER_CLOSER;
     }
     return way->price.unpriced == 0 && way->price.cents <= present->price.cents ? CS_OTHER_CHEAPER
            : way->price.purchases < present->price.purchases                    ? CS_OTHER_SMALLER

@@ -71,7 +71,7 @@ Test(control_room, a_cut_link_without_an_outage_calls_for_a_second_route)
 
 Test(control_room, nobody_can_log_in_only_if_that_holds_for_all_workstations)
 {
-    expect_of(0, "So will log-in at OPS1",
+    expect_of(0, "has power again. Operators at OPS2 can log in again",
               SITES("--control-room A,B") RUN("FailDomain Site A") "| cat");
     expect_of(0, "Log-in at OPS1 is unavailable for", RUN("Crash OPS1") "| cat");
     expect_of(0, "Nobody can log in until", RUN("FailStorage") "| cat");

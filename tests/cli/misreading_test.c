@@ -28,10 +28,52 @@ Test(misreading, late_video_is_no_short_outage)
 
 Test(misreading, the_other_control_room_goes_on)
 {
-    expect(TWO_CONTROL_ROOMS RUN "--fault 'FailDomain Room B' " FIND
-                                 "-e 'So will log-in at OPS2' -e 'at OPS1 can still log in' "
-                                 "-e 'the other 2 servers |' -e 'Smart Client OPS'",
-           "So will log-in at OPS2\nat OPS1 can still log in\nthe other 2 servers |\n");
+    expect(TWO_CONTROL_ROOMS RUN
+           "--fault 'FailDomain Room B' " FIND
+           "-e 'again. Operators at OPS1 can still log in' -e '^| [A-Za-z ]* at OPS2' "
+           "-e 'the other 2 servers |' -e 'Smart Client OPS' -e 'until the end: Live and playback "
+           "at OPS2'",
+           "again. Operators at OPS1 can still log in\n| Log in at OPS2\nthe other 2 servers "
+           "|\nuntil the end: Live and playback at OPS2\n");
+}
+
+Test(misreading, an_outage_that_an_operator_can_end_does_not_wait_for_power)
+{
+    expect("@ init design d.json --recovery-site >o; "
+           "@ run d.json --report r.md --fault 'FailDomain Site A' " FIND
+           "-e 'has power again' -e 'Recover with forced quorum' -e 'run. Still unavailable'",
+           "Recover with forced quorum\n");
+    expect(INIT "--rooms 2 --no-mirror --witness disk >o; " RUN "--fault 'FailDomain Room A' " FIND
+                "'log in until Room A has power'",
+           "log in until Room A has power\n");
+}
+
+Test(misreading, a_choice_names_its_target_and_what_breaks_a_tie)
+{
+    expect(
+        INIT
+        "--sites 2 --sql availability-group --control-room A,B --cameras 700 --target 'Log in=site "
+        "30m' >o; "
+        "@ compare d.json --architectures --years 100 --forbid shared-storage --report r.md " FIND
+        "-e 'wins a tie' -e 'Target: Log in (30 min' -e 'Times are for log-in at'",
+        "wins a tie\nTarget: Log in (30 min\nTimes are for log-in at\n");
+    expect("@ assess d.json --years 100 --forbid shared-storage --report r.md " FIND
+           "-e 'as well or better' -e 'and Milestone documents it' -e 'instead, with SQL Standard'",
+           "and Milestone documents it\ninstead, with SQL Standard\n");
+}
+
+Test(misreading, misses_by_overlaps_are_counted_apart)
+{
+    expect("@ init design d.json --template sql --hosts 2 --target '99.98%, server 3m' >o; "
+           "@ campaign d.json --years 10000 --width 900 | grep -o 'Both targets.*'",
+           "Both targets missed, 1 only when failures overlap.\n");
+}
+
+Test(misreading, steps_count_the_targets_that_they_meet)
+{
+    expect(INIT "--target 'Recording=server 5m' >o; @ assess d.json --years 100 --report r.md " FIND
+                "-e '| [01] of 1 |' -e 'then meets' -e '(before: until repair)' | head -3",
+           "| 0 of 1 |\n| 1 of 1 |\n(before: until repair)\n");
 }
 
 Test(misreading, one_of_two_control_rooms_is_not_the_worst_weak_point)

@@ -234,3 +234,12 @@ Test(pdf, an_acceptance_test_is_on_one_page_and_its_commands_on_their_own_lines)
            0, "1 0\n1 0\n");
     expect("pdftotext -layout r.pdf - | grep -q '^ *Restart-Computer' && echo apart", 0, "apart\n");
 }
+
+Test(pdf, no_line_ends_within_log_in)
+{
+    expect("@ init design d.json >o; t=$(for i in $(seq 60); do printf '%s log-in ' $((i * i)); "
+           "done); "
+           "@ run d.json --fault 'PowerLoss N1' --runs 1 --conclusion \"$t\" --report o.pdf >o; "
+           "echo whole $(pdftotext -layout o.pdf - | grep -o log-in | wc -l)",
+           0, "whole 60\n");
+}

@@ -203,8 +203,8 @@ Test(recovery, an_outage_that_outlasts_the_run_heads_its_report)
 {
     expect(RECOVERY "@ run d.json --fault 'FailDomain Site A' --report r.md", 4,
            "UNDECIDED: the run ends during an outage");
-    expect("grep -o -e 'will be unavailable' -e 'may still exceed' r.md", 0,
-           "will be unavailable\nmay still exceed\n");
+    expect("grep -o -e 'is still unavailable' -e 'may still exceed' r.md", 0,
+           "is still unavailable\nmay still exceed\n");
     expect("grep 'site failure' r.md", 0, "1 h, ongoing");
 }
 

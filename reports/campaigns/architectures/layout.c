@@ -39,6 +39,20 @@ static void tell_table(struct cs_document *document, const struct cs_architectur
     }
 }
 
+static const char *say_targets(const struct cs_document *words, const struct cs_architectures *all)
+{
+    struct cs_short_list list = {0};
+    for (size_t g = 0; g < all->n_goals; g++) {
+        cs_short_list_add(words, &list, cs_say_way_goal(words, all->subjects, &all->goals[g]));
+    }
+    return list.count == 0
+               ? NULL
+               : CS_SAID(
+                     words, CS_T_WAYS_TITLED,
+                     {"name", cs_doc_fixed(words, list.count == 1 ? CS_T_TARGET : CS_T_TARGETS)},
+                     {"value", cs_short_list_text(words, &list)});
+}
+
 void cs_tell_way_choice(struct cs_document *document, const struct cs_architectures *all)
 {
     cs_doc_headline(document, CS_INK_BOLD, cs_say_way_headline(document, all),
@@ -56,6 +70,7 @@ void cs_tell_way_summary(struct cs_document *document,
     const char *notes[CS_WAY_NOTES];
     cs_tell_optional(document, CS_INK_PLAIN, cs_say_way_certainty(document, all));
     cs_doc_section(document, "architectures", CS_T_WAYS_TABLE);
+    cs_tell_optional(document, CS_INK_PLAIN, say_targets(document, all));
     tell_table(document, all, outages, CS_LEN(outages));
     cs_tell_range_legend(document, all->choice->service->target.availability > 0);
     cs_doc_gap(document);

@@ -123,6 +123,8 @@ const char *cs_say_way_reason(const struct cs_document *words, const struct cs_a
                                {"count", cs_doc_number(words, all->n_equals)},
                                {"list", unpriced == NULL ? "" : unpriced},
                                {"targets", cs_say_so_many_targets(words, met, all->n_goals)});
+    text = cs_join(words, text, " ",
+                   all->wins_as_documented ? cs_doc_fixed(words, CS_T_WAYS_AS_DOCUMENTED) : NULL);
     if (all->unpriced != NULL && ground_of(all) != CS_T_WAYS_FEWEST_UNPRICED) {
         const char *name = cs_doc_sentence(words, cs_doc_fixed(words, all->unpriced->type->name));
         text = cs_join(words, text, " ",
@@ -315,10 +317,14 @@ const char *cs_say_way_needs(const struct cs_document *words, const struct cs_wa
         " ", changes == NULL ? NULL : CS_SAID(words, CS_T_WAYS_CHANGES, {"list", changes}));
 }
 
-/* The reserve of the choice, else of the first way that has one, with all ways that have it. */
+/* The reserve of the choice; else the first of another way, with all ways that have it. */
 static const char *say_reserve(const struct cs_document *words, const struct cs_architectures *all)
 {
     const struct cs_upgrade *setting = all->choice->reserve;
+    if (setting != NULL) {
+        return CS_SAID(words, CS_T_WAYS_RESERVE, {"text", setting->title},
+                       {"list", cs_say_roughly(words->arena, all->choice->reserve_us)});
+    }
     const char *list = NULL, *saving = NULL, *names = NULL;
     for (const struct cs_way *way = all->ways; way < all->ways + all->n_ways; way++) {
         setting = setting != NULL ? setting : way->reserve;
@@ -353,7 +359,7 @@ void cs_say_way_notes(const struct cs_document *words,
         CS_SAID(words,
                 all->choice->service->planned_outages > 0 ? CS_T_WAYS_LEGEND_PLANNED
                                                           : CS_T_WAYS_LEGEND,
-                {"name", all->service_name}),
+                {"name", cs_service_label(words, all->choice->service->subject)}),
         cs_doc_fixed(words, all->is_installed ? CS_T_WAYS_BEYOND_PRESENT : CS_T_WAYS_BEYOND_SERVER),
         cs_doc_fixed(words, CS_T_WAYS_BASIS));
 }

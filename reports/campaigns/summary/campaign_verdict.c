@@ -103,8 +103,11 @@ static const char *say_score(const struct cs_document *words, const struct score
     const char *said = CS_SAID(words, text, {"total", cs_say_whole(words->arena, score->total)},
                                {"count", cs_say_whole(words->arena, missed > 0 ? missed : open)});
     return score->total == 0 ? ""
-           : missed > 0 && missed == score->by_overlaps
-               ? CS_SAID(words, CS_T_FRONT_BY_OVERLAPS, {"text", said})
+           : score->by_overlaps > 0
+               ? CS_SAID(words,
+                         missed == score->by_overlaps ? CS_T_FRONT_BY_OVERLAPS
+                                                      : CS_T_FRONT_SOME_BY_OVERLAPS,
+                         {"text", said}, {"count", cs_say_whole(words->arena, score->by_overlaps)})
                : said;
 }
 

@@ -130,11 +130,13 @@ static void keep_ranges(PangoAttrList *list, const char *text)
     }
 }
 
-/* So does a name such as "HB-MGT1". */
+/* So does a name such as "HB-MGT1" or "log-in". */
 static void keep_names(PangoAttrList *list, const char *text)
 {
     for (const char *at = strchr(text, '-'); at != NULL; at = strchr(at + 1, '-')) {
-        if (at > text && (g_ascii_isupper(at[-1]) || g_ascii_isdigit(at[-1])) &&
+        if (at > text &&
+            (g_ascii_isupper(at[-1]) || g_ascii_isdigit(at[-1]) ||
+             (g_str_has_prefix(at, "-in") && !g_ascii_isalpha(at[strlen("-in")]))) &&
             g_ascii_isalnum(at[1])) {
             keep_whole(list, (size_t)(at - text), (size_t)(at + 2 - text));
         }
