@@ -12,9 +12,10 @@
 #include "campaign/campaign.h"
 
 struct cs_opinion_options {
-    int depth;                      /* 1, or 2: two failures at a time, which takes longer */
-    uint32_t draws;                 /* how often each transition is tried */
-    const struct cs_states *states; /* of cs_states_ask with those; NULL: not known yet */
+    int depth;      /* 1, or 2: two failures at a time, which takes longer */
+    uint32_t draws; /* how often each transition is tried */
+    /* Of cs_states_ask with those; NULL: not known yet. They must outlive the result. */
+    const struct cs_states *states;
 };
 
 /* Adds the second opinion to the services of `sizing`, and what each failure means for its headline

@@ -79,6 +79,8 @@ struct cs_story *cs_variant_story(struct cs_arena *arena, const struct cs_varian
                                            .sink = cs_trace_add,
                                            .sink_argument = trace};
     trace->without_digests = true;
-    (void)cs_run(arena, cs_variant_scenario(arena, variant), &options, NULL);
+    struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
+    (void)cs_run(scratch, cs_variant_scenario(scratch, variant), &options, NULL);
+    cs_arena_free(scratch);
     return cs_story_new(arena, trace);
 }

@@ -542,25 +542,20 @@ struct cs_suite_case cs_case_skipped(const struct cs_planned *planned, const cha
 
 /* ---- Keeping ---- */
 
-static const char *keep(struct cs_arena *arena, const char *text)
-{
-    return text == NULL ? NULL : cs_arena_text(arena, text, strlen(text));
-}
-
 void cs_case_keep(struct cs_arena *arena, struct cs_suite_case *result)
 {
     struct cs_problem *problems = CS_NEW_ARRAY(arena, struct cs_problem, result->n_problems + 1);
     for (size_t i = 0; i < result->n_problems; i++) {
         struct cs_problem *problem = &problems[i];
         *problem = result->problems[i];
-        problem->id = keep(arena, problem->id);
-        problem->sentence = keep(arena, problem->sentence);
-        problem->file = keep(arena, problem->file);
-        problem->lines = keep(arena, problem->lines);
-        problem->cause = keep(arena, problem->cause);
+        problem->id = cs_arena_strdup(arena, problem->id);
+        problem->sentence = cs_arena_strdup(arena, problem->sentence);
+        problem->file = cs_arena_strdup(arena, problem->file);
+        problem->lines = cs_arena_strdup(arena, problem->lines);
+        problem->cause = cs_arena_strdup(arena, problem->cause);
         const char **causes = CS_NEW_ARRAY(arena, const char *, problem->n_causes + 1);
         for (size_t k = 0; k < problem->n_causes; k++) {
-            causes[k] = keep(arena, problem->causes[k]);
+            causes[k] = cs_arena_strdup(arena, problem->causes[k]);
         }
         problem->causes = causes;
     }
@@ -568,17 +563,17 @@ void cs_case_keep(struct cs_arena *arena, struct cs_suite_case *result)
     struct cs_expected *expected = CS_NEW_ARRAY(arena, struct cs_expected, result->n_expected + 1);
     for (size_t i = 0; i < result->n_expected; i++) {
         expected[i] = result->expected[i];
-        expected[i].id = keep(arena, expected[i].id);
-        expected[i].clause = keep(arena, expected[i].clause);
+        expected[i].id = cs_arena_strdup(arena, expected[i].id);
+        expected[i].clause = cs_arena_strdup(arena, expected[i].clause);
     }
     result->expected = expected;
     const char **warnings = CS_NEW_ARRAY(arena, const char *, result->n_warnings + 1);
     for (size_t i = 0; i < result->n_warnings; i++) {
-        warnings[i] = keep(arena, result->warnings[i]);
+        warnings[i] = cs_arena_strdup(arena, result->warnings[i]);
     }
     result->warnings = warnings;
-    result->golden_file = keep(arena, result->golden_file);
-    result->golden_diff = keep(arena, result->golden_diff);
-    result->title = keep(arena, result->title);
-    result->replay = keep(arena, result->replay);
+    result->golden_file = cs_arena_strdup(arena, result->golden_file);
+    result->golden_diff = cs_arena_strdup(arena, result->golden_diff);
+    result->title = cs_arena_strdup(arena, result->title);
+    result->replay = cs_arena_strdup(arena, result->replay);
 }

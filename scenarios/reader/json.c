@@ -131,20 +131,15 @@ struct cs_json_saved {
     struct cs_spots spots; /* in the order of the document */
 };
 
-static char *text_in(struct cs_arena *arena, const char *text)
-{
-    return text == NULL ? NULL : cs_arena_text(arena, text, strlen(text));
-}
-
 /* Copies what cJSON_Duplicate reads. */
 static cJSON *save_value(const struct cs_json *json, const cJSON *item, struct cs_arena *arena,
                          struct cs_spots *spots)
 {
     cJSON *copy = CS_NEW(arena, cJSON);
     *copy = (cJSON){.type = item->type,
-                    .valuestring = text_in(arena, item->valuestring),
+                    .valuestring = cs_arena_strdup(arena, item->valuestring),
                     .valuedouble = item->valuedouble,
-                    .string = text_in(arena, item->string)};
+                    .string = cs_arena_strdup(arena, item->string)};
     spots->list[spots->count++] = json->values[item->valueint].spot;
     cJSON **link = &copy->child;
     for (const cJSON *child = item->child; child != NULL; child = child->next) {
@@ -170,7 +165,7 @@ cJSON *cs_json_restore(struct cs_json *json, const struct cs_json_saved *saved, 
         cs_die("out of memory while reading %s", file);
     }
     size_t next = 0;
-    attach(json, root, text_in(json->arena, file), -1, 0, &saved->spots, &next);
+    attach(json, root, cs_arena_strdup(json->arena, file), -1, 0, &saved->spots, &next);
     add_root(json, root);
     return root;
 }

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define ALIGNMENT 16U
-#define FIRST_BLOCK ((size_t)16 * 1024)
+#define ALIGNMENT     16U
+#define FIRST_BLOCK   ((size_t)16 * 1024)
 #define LARGEST_BLOCK ((size_t)4 * 1024 * 1024)
 
 struct block {
@@ -152,6 +152,11 @@ char *cs_arena_text(struct cs_arena *arena, const char *text, size_t length)
     memcpy(copy, text, length);
     copy[length] = '\0';
     return copy;
+}
+
+char *cs_arena_strdup(struct cs_arena *arena, const char *text)
+{
+    return text == NULL ? NULL : cs_arena_text(arena, text, strlen(text));
 }
 
 /* Most formats only join short texts, which the C library does at ten times the cost. Returns the

@@ -26,17 +26,19 @@ size_t cs_arena_used(const struct cs_arena *arena);
 /* A copy of the `length` bytes at `text`, ended by a NUL, in the arena. */
 char *cs_arena_text(struct cs_arena *arena, const char *text, size_t length);
 
+/* A copy of the whole text; NULL for NULL. */
+char *cs_arena_strdup(struct cs_arena *arena, const char *text);
+
 /* A formatted text in the arena. */
 char *cs_arena_printf(struct cs_arena *arena, const char *format, ...) CS_PRINTF(2, 3);
 
 #define CS_NEW(arena, type) ((type *)cs_arena_take((arena), sizeof(type)))
-#define CS_NEW_ARRAY(arena, type, count) \
+#define CS_NEW_ARRAY(arena, type, count)                                                           \
     ((type *)cs_arena_take((arena), cs_array_bytes((count), sizeof(type))))
 
 /* A copy of `count` elements of an array, which may be NULL when `count` is 0. Never NULL. */
 void *cs_arena_copy(struct cs_arena *arena, const void *array, size_t count, size_t size);
-#define CS_COPY_ARRAY(arena, array, count) \
-    cs_arena_copy((arena), (array), (count), sizeof *(array))
+#define CS_COPY_ARRAY(arena, array, count) cs_arena_copy((arena), (array), (count), sizeof *(array))
 
 /* Room for `room` elements that begins with a copy of `count` elements of an array, which may be
  * NULL when `count` is 0. The others are not zeroed: each must be written before it is read. */

@@ -262,14 +262,17 @@ static const char *new_warning(const struct cs_review *original, const struct cs
 void cs_way_review(struct cs_arena *arena, struct cs_built_way *built,
                    const struct cs_review *original)
 {
-    const struct cs_review *own = cs_source_review(arena, built->source, CS_NO_CHANGES, NULL);
+    struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
+    const struct cs_review *own = cs_source_review(scratch, built->source, CS_NO_CHANGES, NULL);
     const struct cs_finding *error = cs_new_error(original, own);
     built->way.n_errors = own->of[CS_SEVERITY_ERROR];
-    built->way.error = built->way.n_errors == 0 ? NULL : own->sorted[0]->found;
-    built->way.warning = new_warning(original, own);
+    built->way.error = built->way.n_errors == 0 ? NULL
+                                                : cs_arena_strdup(arena, own->sorted[0]->found);
+    built->way.warning = cs_arena_strdup(arena, new_warning(original, own));
     if (error != NULL && !built->way.is_present) {
         built->way.misfit = CS_FILLED(arena, cs_advice_language(), CS_T_WAYS_REQUIRES,
                                       {"name", cs_checks[error->check].id},
                                       {"value", error->found});
     }
+    cs_arena_free(scratch);
 }

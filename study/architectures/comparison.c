@@ -36,8 +36,7 @@ static void name_controller(struct cs_arena *arena, const struct cs_design *desi
 }
 
 /* Whole rounds of updates on the central servers, monthly as Microsoft releases them. */
-static double patching_of(struct cs_arena *arena, const struct cs_built_way *built,
-                          struct cs_memo memo)
+static double patching_of(const struct cs_built_way *built, struct cs_memo memo)
 {
     enum { YEARS = 5 };
     const struct cs_change monthly = {"Failures",
@@ -46,14 +45,17 @@ static double patching_of(struct cs_arena *arena, const struct cs_built_way *bui
     if (service->planned_outages > 0) {
         return (double)service->planned_us;
     }
-    const struct cs_scenario *scenario = cs_source_campaign(arena, built->source,
+    struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
+    const struct cs_scenario *scenario = cs_source_campaign(scratch, built->source,
                                                             (struct cs_changes){&monthly, 1}, NULL);
     CS_ASSERT(scenario != NULL);
-    const struct cs_sizing *sizing = cs_plain_years(arena, scenario, YEARS,
+    const struct cs_sizing *sizing = cs_plain_years(scratch, scenario, YEARS,
                                                     cs_memo_for(memo, "patching"));
     const struct cs_sizing_service *own = cs_sizing_most_down(
         sizing, service->id != NULL ? service->id : service->subject);
-    return own == NULL ? 0.0 : own->downtime_us.value;
+    const double downtime = own == NULL ? 0.0 : own->downtime_us.value;
+    cs_arena_free(scratch);
+    return downtime;
 }
 
 /* False when the user interrupted it. */
@@ -70,7 +72,7 @@ static bool complete(struct cs_arena *arena, struct cs_found_way *it,
     way->sizing = evaluation->sizing;
     struct cs_workers own = *workers;
     own.memo = cs_memo_for(evaluation->memo, "way %" PRIx64, cs_hash_text(way->service->subject));
-    way->patching_us = patching_of(arena, &it->built, own.memo);
+    way->patching_us = patching_of(&it->built, own.memo);
     way->calm = cs_variant_story(
         arena, &(struct cs_variant){.scenario = evaluation->scenario, .until = CS_FIRST_FAULT});
     return cs_way_find_outages(arena, evaluation->scenario, &subject, &own, way);

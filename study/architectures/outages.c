@@ -24,6 +24,19 @@ static bool is_common_cause(const struct cs_design *design, const struct cs_acti
     return step->verb == CS_V_FAIL_STORAGE && design->infrastructure.mirror.present;
 }
 
+/* A copy that outlives the search. */
+static struct cs_way_outage kept(struct cs_arena *arena, struct cs_way_outage outage)
+{
+    const char **changes = CS_NEW_ARRAY(arena, const char *, outage.n_changes + 1);
+    for (size_t i = 0; i < outage.n_changes; i++) {
+        changes[i] = cs_arena_strdup(arena, outage.changes[i]);
+    }
+    outage.changes = changes;
+    outage.fault = cs_arena_strdup(arena, outage.fault);
+    outage.title = cs_arena_strdup(arena, outage.title);
+    return outage;
+}
+
 /* ---- Servers ---- */
 
 static int by_length(const void *a, const void *b)
@@ -104,6 +117,7 @@ static void walk_servers(struct cs_memo_walk *walk, void *result)
         CS_MEMO_VALUE(walk, *both[i]);
         both[i]->fault = cs_memo_text(walk, both[i]->fault);
         both[i]->title = cs_memo_text(walk, both[i]->title);
+        both[i]->changes = NULL; /* these runs begin as designed */
     }
 }
 
@@ -117,7 +131,7 @@ static bool can_happen(const struct cs_design *design, const struct cs_failure *
                                          !design->infrastructure.mirror.present;
 }
 
-static struct cs_way_loss worst_loss(const struct cs_weak_search *search)
+static struct cs_way_loss worst_loss(struct cs_arena *arena, const struct cs_weak_search *search)
 {
     const struct cs_sql *sql = &search->scenario->design->sql;
     struct cs_service_target all = {
@@ -144,9 +158,13 @@ static struct cs_way_loss worst_loss(const struct cs_weak_search *search)
                               .is_unknown;
         if (counts && worst.fault == NULL && (losses.list[i].most > 0 || is_unknown)) {
             worst = (struct cs_way_loss){
-                it->fault.name, it->title,
-                it->after,      losses.list[i].most,
-                is_unknown,     it->after == CS_AFTER_NETWORK ? it->repair.name : NULL};
+                .fault = cs_arena_strdup(arena, it->fault.name),
+                .title = cs_arena_strdup(arena, it->title),
+                .type = it->after,
+                .most = losses.list[i].most,
+                .is_unknown = is_unknown,
+                .repair = cs_arena_strdup(arena,
+                                          it->after == CS_AFTER_NETWORK ? it->repair.name : NULL)};
         }
     }
     return worst;
@@ -154,7 +172,10 @@ static struct cs_way_loss worst_loss(const struct cs_weak_search *search)
 
 struct cs_way_loss cs_way_loss_of(struct cs_arena *arena, const struct cs_scenario *scenario)
 {
-    return worst_loss(cs_weak_search_begin(arena, scenario, 1));
+    struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
+    const struct cs_way_loss loss = worst_loss(arena, cs_weak_search_begin(scratch, scenario, 1));
+    cs_arena_free(scratch);
+    return loss;
 }
 
 /* ---- Single points of failure ---- */
@@ -181,22 +202,31 @@ static const struct cs_weak_outage *lasting(const struct cs_weak_failure *failur
     return count >= subject->n_services ? found : NULL;
 }
 
-static void list_single_points(const struct cs_weak_search *search,
+static void list_single_points(struct cs_arena *arena, const struct cs_weak_search *search,
                                const struct cs_subject *subject, struct cs_way *way)
 {
-    struct cs_way_outage *list = CS_NEW_ARRAY(search->arena, struct cs_way_outage,
-                                              search->count + 1);
+    struct cs_way_outage *list = CS_NEW_ARRAY(arena, struct cs_way_outage, search->count + 1);
     way->single_points = list;
     for (enum cs_failure_type type = 0; type < CS_AFTER_TYPES; type++) {
         for (size_t i = 0; i < search->count; i++) {
             const struct cs_weak_failure *failure = &search->failures[i];
             const struct cs_weak_outage *it = failure->after == type ? lasting(failure, subject)
                                                                      : NULL;
-            if (it != NULL) {
-                list[way->n_single_points++] = (struct cs_way_outage){
-                    failure->name,   failure->title, type,         it->placement,
-                    it->replication, it->until,      it->downtime, true};
+            if (it == NULL) {
+                continue;
             }
+            const struct cs_placement placement = it->placement != NULL ? *it->placement
+                                                                        : (struct cs_placement){0};
+            const struct cs_way_outage outage = {.fault = failure->name,
+                                                 .title = failure->title,
+                                                 .type = type,
+                                                 .changes = placement.changes,
+                                                 .n_changes = placement.n_changes,
+                                                 .replication = it->replication,
+                                                 .until = it->until,
+                                                 .length = it->downtime,
+                                                 .lasts = true};
+            list[way->n_single_points++] = kept(arena, outage);
         }
     }
 }
@@ -206,7 +236,8 @@ bool cs_way_find_outages(struct cs_arena *arena, const struct cs_scenario *scena
                          struct cs_way *way)
 {
     enum { FEW_RUNS = 4 }; /* whether an outage lasts is hardly a matter of chance */
-    struct cs_weak_search *search = cs_weak_search_begin(arena, scenario, FEW_RUNS);
+    struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
+    struct cs_weak_search *search = cs_weak_search_begin(scratch, scenario, FEW_RUNS);
     for (size_t i = 0; i < search->count; i++) {
         if (!is_hardware(&search->failures[i]) ||
             is_common_cause(scenario->design, search->singles[i].failure->fault.steps)) {
@@ -214,14 +245,16 @@ bool cs_way_find_outages(struct cs_arena *arena, const struct cs_scenario *scena
         }
     }
     if (!cs_singles_simulate(search, workers)) {
+        cs_arena_free(scratch);
         return false;
     }
-    list_single_points(search, subject, way);
+    list_single_points(arena, search, subject, way);
     if (!cs_memo_recall(workers->memo, arena, walk_servers, way)) {
-        way->server_failure = worst_server(search, subject, CS_V_POWER_LOSS);
-        way->patching = worst_server(search, subject, CS_V_INSTALL_UPDATES);
+        way->server_failure = kept(arena, worst_server(search, subject, CS_V_POWER_LOSS));
+        way->patching = kept(arena, worst_server(search, subject, CS_V_INSTALL_UPDATES));
         cs_memo_keep(workers->memo, walk_servers, way);
     }
-    way->loss = worst_loss(search);
+    way->loss = worst_loss(arena, search);
+    cs_arena_free(scratch);
     return true;
 }

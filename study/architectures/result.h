@@ -26,7 +26,8 @@ struct cs_way_outage {
     const char *fault; /* as --fault takes it */
     const char *title; /* "Disk failure (Data)" */
     enum cs_failure_type type;
-    const struct cs_placement *placement; /* NULL: as designed */
+    const char *const *changes; /* for --set: where the roles run, if not as designed */
+    size_t n_changes;
     uint32_t replication;
     cs_time until, length;
     bool lasts; /* until somebody acts */

@@ -62,7 +62,7 @@ struct cs_search *cs_search_new(struct cs_arena *arena, const struct cs_evaluato
         .arena = arena,
         .evaluator = evaluator,
         .upgrades = upgrades,
-        .review = cs_source_review(arena, upgrades->source, CS_NO_CHANGES, NULL),
+        .review = upgrades->review,
         .factors = CS_NEW_ARRAY(arena, double, evaluator->goals.n_subjects + 1)};
     CS_ASSERT(search->review != NULL && search->review->design != NULL);
     search->design = search->review->design;

@@ -266,6 +266,7 @@ bool cs_upgrades_find(struct cs_arena *arena, const struct cs_source *source,
         cs_arena_free(scratch);
     }
     *upgrades = (struct cs_upgrades){.source = source,
+                                     .review = listing.evidence.review,
                                      .list = listing.recipes->list,
                                      .count = listing.recipes->count,
                                      .recipes = listing.recipes};

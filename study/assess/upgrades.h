@@ -27,6 +27,7 @@ struct cs_upgrade_wishes {
 
 struct cs_upgrades {
     const struct cs_source *source;
+    const struct cs_review *review;  /* of the source; only from cs_upgrades_find */
     struct cs_upgrade_wishes wishes; /* by which they are priced and forbidden */
     const struct cs_upgrade *list;   /* also those that are excluded */
     size_t count;

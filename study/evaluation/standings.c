@@ -501,7 +501,7 @@ struct cs_goal_standing *cs_standings_copy(struct cs_arena *arena,
         for (int type = 0; type <= CS_AFTER_TYPES; type++) {
             struct cs_single_standing *it = type < CS_AFTER_TYPES ? &copy[g].after[type]
                                                                   : &copy[g].all;
-            it->worst = it->worst == NULL ? NULL : cs_arena_printf(arena, "%s", it->worst);
+            it->worst = cs_arena_strdup(arena, it->worst);
             it->failure = NULL;
             it->outage = NULL;
         }

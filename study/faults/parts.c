@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "models/cluster/nodes.h"
-#include "models/run.h"
 #include "models/sql/hosting.h"
 #include "study/faults/listing.h"
+#include "study/variant.h"
 
 /* ---- An undisturbed run ---- */
 
@@ -23,12 +23,8 @@ static void observe(struct cs_listing *l)
 {
     const struct cs_scenario calm = {
         .design = l->list->design, .name = "", .file = "", .title = "", .until = 10 * CS_MINUTE};
-    const struct cs_run_options options = {.sink = cs_trace_add,
-                                           .sink_argument = cs_trace_new(l->arena)};
-    struct cs_trace *trace = options.sink_argument;
-    trace->without_digests = true;
-    (void)cs_run(l->arena, &calm, &options, NULL);
-    l->story = cs_story_new(l->arena, trace);
+    l->story = cs_variant_story(l->arena, &(struct cs_variant){.scenario = &calm});
+    const struct cs_trace *trace = l->story->trace;
     l->states = CS_NEW_ARRAY(l->arena, const struct cs_record *, trace->count);
     for (size_t i = 0; i < trace->count; i++) {
         enum cs_kind kind = trace->records[i].kind;

@@ -4,6 +4,7 @@
 
 #include "reports/language/language.h"
 #include "study/faults/catalogue.h"
+#include "study/faults/left_out.h"
 
 /* Says how the failure differs from one with the same label that has a rate. */
 static const char *kind_of(struct cs_arena *arena, const struct cs_design *design,
@@ -16,23 +17,24 @@ static const char *kind_of(struct cs_arena *arena, const struct cs_design *desig
                ? CS_FILLED(arena, cs_languages[0],
                            is_mirrored ? CS_T_FINDING_BOTH_ARRAYS : CS_T_FINDING_ALL_LINKS,
                            {"kind", failure->label})
-               : failure->label;
+               : cs_arena_strdup(arena, failure->label);
 }
 
 void cs_sizing_add_left_out(struct cs_arena *arena, const struct cs_design *design,
                             struct cs_sizing *sizing)
 {
-    const struct cs_catalogue *catalogue = cs_catalogue_of(arena, design);
+    struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
+    const struct cs_catalogue *catalogue = cs_catalogue_of(scratch, design);
     sizing->unrated = CS_NEW_ARRAY(arena, struct cs_sizing_unrated, catalogue->count + 1);
     sizing->n_unrated = 0;
     for (size_t i = 0; i < catalogue->count; i++) {
         const struct cs_failure *failure = &catalogue->list[i];
         if (cs_failure_is_unrated(failure)) {
             sizing->unrated[sizing->n_unrated++] = (struct cs_sizing_unrated){
-                failure->fault.name, kind_of(arena, design, failure),
-                failure->part == NULL ? NULL : failure->part->name};
+                cs_arena_strdup(arena, failure->fault.name), kind_of(arena, design, failure),
+                failure->part == NULL ? NULL : cs_arena_strdup(arena, failure->part->name)};
         }
     }
-    sizing->left_out = catalogue->left_out;
-    sizing->n_left_out = catalogue->n_left_out;
+    cs_arena_free(scratch);
+    sizing->left_out = cs_left_out_of(arena, design, &sizing->n_left_out);
 }

@@ -55,8 +55,8 @@ const char *cs_way_run(struct cs_arena *arena, const struct cs_sizing_comparison
     char until[32];
     struct cs_text command = begin(arena, "run", comparison, way);
     cs_shell_option(&command, "fault", outage->fault);
-    for (size_t i = 0; outage->placement != NULL && i < outage->placement->n_changes; i++) {
-        cs_shell_option(&command, "set", outage->placement->changes[i]);
+    for (size_t i = 0; i < outage->n_changes; i++) {
+        cs_shell_option(&command, "set", outage->changes[i]);
     }
     cs_shell_option(&command, "until", cs_duration_text(outage->until, until, sizeof until));
     if (outage->replication > 0) {

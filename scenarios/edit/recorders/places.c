@@ -404,7 +404,7 @@ static void place_servers(const struct placing *p)
         } else if (domain == NULL && p->count > 0) {
             nowhere[n_nowhere++] = name;
         }
-        it->domain = domain == NULL ? NULL : cs_arena_printf(edit->arena, "%s", domain);
+        it->domain = cs_arena_strdup(edit->arena, domain);
         it->site = site_around(edit, domain);
     }
     cs_plan_note(plan, "Standbys without a row were added beside a server that they protect",
