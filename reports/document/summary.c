@@ -308,6 +308,12 @@ static bool stops_every_log_in(const struct cs_summary_services *services,
     return service->rank == CS_SERVICE_LOG_IN && count >= workstations;
 }
 
+/* Whether one sentence tells of both. */
+static bool are_alike(const struct cs_summary_service *a, const struct cs_summary_service *b)
+{
+    return a->rank == b->rank && a->rank != CS_SERVICE_OTHER;
+}
+
 /* What became of a service, and of those like it. `said` is what the sentence before waits for, or
  * NULL; it becomes that of this sentence. */
 static const char *fate_of(const struct cs_summary *summary, size_t place, const char **said)
@@ -325,8 +331,8 @@ static const char *fate_of(const struct cs_summary *summary, size_t place, const
     *said = NULL;
     for (size_t i = 0; i < summary->services.interrupted; i++) {
         const struct cs_summary_service *other = &summary->services.list[i];
-        if (other == service || (other->rank == service->rank && other->rank != CS_SERVICE_OTHER &&
-                                 (!last->lasts || cs_doc_is_still_out(other->served)))) {
+        if (other == service ||
+            (are_alike(other, service) && (!last->lasts || cs_doc_is_still_out(other->served)))) {
             count++;
             differs = differs || other->served->total != served->total;
         }
@@ -671,8 +677,7 @@ static bool is_ending_known(const struct cs_summary *summary)
               !cs_retry_is_pending(summary->report->story);
     for (size_t i = 1; is && i < services->interrupted; i++) {
         const struct cs_summary_service *it = &services->list[i];
-        is = !cs_doc_is_still_out(it->served) ||
-             (it->rank == services->list->rank && it->rank != CS_SERVICE_OTHER);
+        is = !cs_doc_is_still_out(it->served) || are_alike(it, services->list);
     }
     return is;
 }

@@ -163,11 +163,9 @@ static void list_shown(struct cs_weak_list *list)
     }
 }
 
-/* The numbers of rows: "1, 3 and 14 other rows". Those that the summary lacks are only counted,
- * unless it lacks all; `others` is the text for them. */
+/* The numbers of the rows that the summary shows, or else of the first: "1, 3 and others". */
 static const char *say_numbers(const struct cs_weak_summary *summary,
-                               const struct cs_weak_row *const *rows, size_t count,
-                               enum cs_fixed_text others)
+                               const struct cs_weak_row *const *rows, size_t count)
 {
     const struct cs_weak_words *words = &summary->words;
     const char **numbers = CS_NEW_ARRAY(words->arena, const char *, count + 1);
@@ -182,7 +180,7 @@ static const char *say_numbers(const struct cs_weak_summary *summary,
     }
     const char *list = cs_weak_join(words, numbers, named, named, ", ");
     return named == count ? list
-                          : CS_WEAK_SAY(words, others, {"list", list},
+                          : CS_WEAK_SAY(words, CS_T_WEAK_AMONG_OTHERS, {"list", list},
                                         {"count", whole(summary, count - named)});
 }
 
@@ -339,8 +337,7 @@ static void add_change(struct cs_weak_summary *summary, const struct cs_weak_row
             rows[count++] = &summary->rows[i];
         }
     }
-    const char *list = say_numbers(
-        summary, rows, count, summary->is_for_page ? CS_T_WEAK_AMONG_OTHERS : CS_T_WEAK_OTHER_ROWS);
+    const char *list = say_numbers(summary, rows, count);
     const char *what = say_change(words, row);
     enum cs_fixed_text flaw = row->advice->purchases == 0 ? CS_T_WEAK_FREE_FOR : CS_T_WEAK_FLAW_FOR;
     summary->changes[summary->n_changes++] = (struct cs_weak_change){
@@ -395,9 +392,8 @@ static void select_changes(struct cs_weak_summary *summary)
                  (row->finding->missed || summary->n_changes == 0);
     }
     if (count > 0) {
-        summary->no_changes = CS_WEAK_SAY(
-            &summary->words, CS_T_WEAK_NO_CHANGES,
-            {"numbers", say_numbers(summary, rows, count, CS_T_WEAK_OTHER_ROWS)});
+        summary->no_changes = CS_WEAK_SAY(&summary->words, CS_T_WEAK_NO_CHANGES,
+                                          {"numbers", say_numbers(summary, rows, count)});
     }
 }
 
@@ -481,10 +477,9 @@ static const char *with_rows(const struct cs_weak_summary *summary, const char *
             rows[count++] = &summary->rows[i];
         }
     }
-    return count == 0
-               ? text
-               : CS_WEAK_SAY(&summary->words, CS_T_WEAK_LOSS_ROWS, {"text", text},
-                             {"numbers", say_numbers(summary, rows, count, CS_T_WEAK_OTHER_ROWS)});
+    return count == 0 ? text
+                      : CS_WEAK_SAY(&summary->words, CS_T_WEAK_LOSS_ROWS, {"text", text},
+                                    {"numbers", say_numbers(summary, rows, count)});
 }
 
 /* Adds the target for data loss that is missed by most, or else the first. */
@@ -520,7 +515,7 @@ static void select_targets(struct cs_weak_summary *summary)
         }
     }
     size_t unchecked = points->n_unchecked;
-    enum cs_fixed_text text = unchecked > 0 ? CS_T_WEAK_NO_TARGETS_BUT : CS_T_WEAK_NO_TARGETS;
+    enum cs_fixed_text text = CS_T_WEAK_NO_TARGETS;
     if (points->n_missed > 0) {
         summary->verdict = CS_TARGET_MISSED;
         text = CS_T_WEAK_TARGETS_MISSED;
@@ -530,16 +525,17 @@ static void select_targets(struct cs_weak_summary *summary)
     }
     summary->targets = CS_WEAK_SAY(
         &summary->words, text, {"count", whole(summary, points->n_missed)},
-        {"all", whole(summary, judged)},
-        {"numbers", say_numbers(summary, rows, count, CS_T_WEAK_OTHER_ROWS)});
+        {"all", whole(summary, judged)}, {"numbers", say_numbers(summary, rows, count)});
     if (points->n_losses > 0) {
         select_loss(summary);
     }
     if (unchecked > 0) {
-        summary->targets = CS_WEAK_SAY(&summary->words, CS_T_WEAK_UNCHECKED,
-                                       {"verdict", summary->targets},
-                                       {"list", cs_weak_join(&summary->words, points->unchecked,
-                                                             unchecked, MOST_NAMED, "; ")});
+        summary->targets = CS_WEAK_SAY(
+            &summary->words,
+            summary->verdict == CS_TARGET_NONE ? CS_T_WEAK_NO_TARGETS_BUT : CS_T_WEAK_UNCHECKED,
+            {"verdict", summary->targets},
+            {"list",
+             cs_weak_join(&summary->words, points->unchecked, unchecked, MOST_NAMED, "; ")});
     }
 }
 
@@ -576,11 +572,10 @@ static void select_basis(struct cs_weak_summary *summary)
     const struct cs_weak_words *words = &summary->words;
     const struct cs_weak_points *points = summary->points;
     size_t represented = points->simulated.represented;
-    enum cs_fixed_text text = represented > 0 ? CS_T_WEAK_SIMULATED_CLASS : CS_T_WEAK_SIMULATED;
-    summary->basis = CS_WEAK_SAY(words, points->is_single_only ? CS_T_WEAK_SIMULATED_SINGLE : text,
-                                 {"all", whole(summary, points->simulated.failures + represented)},
-                                 {"failures", whole(summary, points->simulated.failures)},
-                                 {"pairs", whole(summary, points->simulated.pairs)});
+    summary->basis = CS_WEAK_SAY(
+        words, points->is_single_only ? CS_T_WEAK_SIMULATED_SINGLE : CS_T_WEAK_SIMULATED,
+        {"all", whole(summary, points->simulated.failures + represented)},
+        {"pairs", whole(summary, points->simulated.pairs)});
     if (points->n_left_out > 0) {
         summary->left_out = CS_WEAK_SAY(
             words, CS_T_WEAK_LEFT_OUT,

@@ -29,7 +29,6 @@ struct cs_weak_line {
 
 enum { CS_WEAK_MOST_LINES = 3 }; /* that are named */
 
-/* A finding in words. */
 /* An option of `run`; the name has no dashes. */
 struct cs_replay_option {
     const char *name, *value;
@@ -41,6 +40,7 @@ struct cs_weak_run {
     size_t count;
 };
 
+/* A finding in words. */
 struct cs_weak_row {
     const struct cs_weak_finding *finding;
     const char *number;

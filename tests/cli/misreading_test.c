@@ -26,6 +26,14 @@ Test(misreading, late_video_is_no_short_outage)
            "*stops after 3 h\nassumed to keep its data\n");
 }
 
+Test(misreading, a_recorder_without_standby_is_named_only_if_others_have_one)
+{
+#define LOSS ">o; " RUN "--fault 'PowerLoss REC2' " FIND "-m 1 'has no failover recording[^.]*'"
+    expect(INIT "--recording-servers 2 " LOSS, "has no failover recording server\n");
+    expect(INIT "--recording-servers 2 --hot-standbys 1 " LOSS,
+           "has no failover recording server for Recording Server REC2\n");
+}
+
 Test(misreading, the_other_control_room_goes_on)
 {
     expect(TWO_CONTROL_ROOMS RUN
@@ -72,8 +80,8 @@ Test(misreading, misses_by_overlaps_are_counted_apart)
 Test(misreading, steps_count_the_targets_that_they_meet)
 {
     expect(INIT "--target 'Recording=server 5m' >o; @ assess d.json --years 100 --report r.md " FIND
-                "-e '| [01] of 1 |' -e 'then meets' -e '(before: until repair)' | head -3",
-           "| 0 of 1 |\n| 1 of 1 |\n(before: until repair)\n");
+                "-e '| [01] of 1 |' -e 'then meets' -e '(before: until repair)' | LC_ALL=C sort -u",
+           "(before: until repair)\n| 0 of 1 |\n| 1 of 1 |\n");
 }
 
 Test(misreading, one_of_two_control_rooms_is_not_the_worst_weak_point)

@@ -201,8 +201,8 @@ Test(recording, new_standbys_join_a_group)
 Test(recording, a_campaign_counts_cameras)
 {
 #define YEARS "@ campaign d.json --years 50 --width 400" SERVER_LIMIT
-    expect(INIT "--recording-servers 2 --cameras 300 && " YEARS, 0,
-           "Each of the 300 cameras is without recording for");
+    expect(INIT "--recording-servers 2 --cameras 300 && " YEARS " | grep -c 'is without recording'",
+           1, "0\n");
     expect(INIT "--recording-servers 3 --cameras 300 --hot-standbys 2 && " YEARS SET(
                REC("3") ".Area=Hotel"),
            0, "for 100 of 300 cameras (Hotel).");

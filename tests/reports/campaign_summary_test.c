@@ -384,7 +384,7 @@ Test(campaign_summary, the_frequent_miss_leads_and_a_rare_one_has_one_digit)
         service->target.longer = service->target.longer_after[type] = i == 0 ? 0.001 : 0.05;
     }
     const struct cs_campaign_summary *summary = cs_summarize_campaign(&words, sizing);
-    cr_expect_not_null(strstr(summary->verdict.headline, "of 1 min once in 20 years."), "%s",
+    cr_expect_not_null(strstr(summary->verdict.headline, "(1 min) once in 20 years."), "%s",
                        summary->verdict.headline);
     sizing->services[1].target = (struct cs_sizing_target){0};
     summary = cs_summarize_campaign(&words, sizing);

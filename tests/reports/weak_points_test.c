@@ -389,7 +389,7 @@ Test(weak_report, rows_that_are_not_shown_are_counted_but_not_named)
 {
     miss_target();
     findings[5].missed = true;
-    has(screen(), "see no. 1 and 1 other row.");
+    has(screen(), "see no. 1 and another.");
 }
 
 Test(weak_report, the_heat_map_keeps_the_groups_with_pairs_and_shades_by_their_number)
@@ -457,7 +457,7 @@ Test(weak_report, a_row_of_identical_recording_servers_says_how_many_it_has)
     findings[0].n_outages = CS_LEN(outages);
     has(screen(), "1  Power loss (N0 or 99 others)");
     has(screen(), "This interrupts log-in and recording on 29 of 100 servers until repair.");
-    has(screen(), "40 failures, which stand for 138");
+    has(screen(), "Simulated: 138 failures,");
     has(details(), "Recording on 29 servers, Log in: 1 h, ongoing");
 }
 

@@ -79,7 +79,8 @@ static double downtime_of(const struct cs_sizing_service *server)
     return (server->alike != NULL ? server->alike : server)->downtime_us.value;
 }
 
-/* The downtime of the average camera, and which cameras have the most. NULL: none are counted. */
+/* The downtime of the average camera, and which cameras have the most. NULL: none are counted, or
+ * the row of recording holds for each. */
 static const char *say_cameras(const struct cs_document *words, const struct cs_sizing *sizing)
 {
     const struct cs_sizing *full = sizing->full != NULL ? sizing->full : sizing;
@@ -98,15 +99,14 @@ static const char *say_cameras(const struct cs_document *words, const struct cs_
             most = downtime_of(it);
         }
     }
-    if (most == 0) {
+    if (most <= 1.02 * least) { /* assumed: such a difference is noise */
         return NULL;
     }
     const char *count = cs_say_whole(words->arena, total);
     const char *worst = CS_SAID(words, CS_T_CAMERAS_OF, {"total", count},
                                 {"count", cs_say_whole(words->arena, of_worst)});
-    const bool are_alike = most <= 1.02 * least; /* assumed: such a difference is noise */
-    return CS_SAID(words, are_alike ? CS_T_FRONT_CAMERAS_ALIKE : CS_T_FRONT_CAMERAS,
-                   {"total", count}, {"mean", cs_say_roughly(words->arena, sum / (double)total)},
+    return CS_SAID(words, CS_T_FRONT_CAMERAS,
+                   {"mean", cs_say_roughly(words->arena, sum / (double)total)},
                    {"most", cs_say_roughly(words->arena, most)},
                    {"cameras", area == NULL ? worst
                                             : CS_SAID(words, CS_T_CAMERAS_IN, {"cameras", worst},

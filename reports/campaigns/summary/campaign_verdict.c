@@ -1,5 +1,6 @@
 /* The verdict on a campaign: the target that matters most, and how the others stand. */
 #include <math.h>
+#include <string.h>
 
 #include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/ranges.h"
@@ -160,7 +161,7 @@ static const char *say_headline(const struct cs_document *words, const struct cs
     struct cs_arena *arena = words->arena;
     const struct cs_sizing_service *service = first->service;
     const struct cs_sizing_target *target = &service->target;
-    return CS_SAID(
+    const char *text = CS_SAID(
         words, headline_of(first), {"name", cs_service_label(words, service->subject)},
         {"span", cs_service_downtime(words, service)},
         {"target", cs_say_target(arena, target->availability)},
@@ -170,6 +171,12 @@ static const char *say_headline(const struct cs_document *words, const struct cs
         {"share", cs_say_share(arena, cs_longer_share(service))},
         {"often", cs_say_exceeded(words, service, first->kind)},
         {"years", cs_say_simulated_years(arena, sizing->years)});
+    if (!cs_is_missed_by_overlaps(service, first->kind)) {
+        return text;
+    }
+    const char *clause = cs_arena_text(arena, text, strlen(text) - strlen("."));
+    return CS_SAID(words, CS_T_SENTENCE,
+                   {"text", CS_SAID(words, CS_T_FRONT_BY_OVERLAPS, {"text", clause})});
 }
 
 /* ---- The sentences below it ---- */

@@ -2,6 +2,7 @@
 #include "reports/language/outcome/blockers.h"
 
 #include "outcome/lookup.h"
+#include "outcome/pool.h"
 #include "reports/language/outcome/story.h"
 
 static const enum cs_fixed_text texts[CS_BLOCKER_TYPES] = {
@@ -26,6 +27,10 @@ const char *cs_delay_text(const struct cs_story *story, const struct cs_delay *d
                           const char *cause)
 {
     const struct cs_blocking *it = &delay->blocker;
+    if (it->reason == CS_B_NONE_PLANNED &&
+        cs_count_components(story, "Failover Recording Server") == 0) {
+        return story->language->texts[CS_T_BLOCKER_NONE_AT_ALL];
+    }
     const char *other = it->reason == CS_B_LIMIT ? failover_limit(story, it)
                         : it->other != NULL      ? cs_story_name(it->other)
                                                  : "";

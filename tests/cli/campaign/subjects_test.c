@@ -106,8 +106,7 @@ Test(subjects, each_limit_for_a_type_of_failure_has_its_own_verdict)
     EXPECT(INIT("d.json", "") TYPED " --json >r; jq -r '.screen | .targets, .headline, "
                                     "(.limits.rows[] | .target + \": \" + .result)' r; "
                                     "jq -c '[.targets[0].limits[] | [.type, .result]]' r",
-           "1 of 3 targets missed\nAn outage of log-in from storage failure exceeds the target of "
-           "1 h once in ",
+           "1 of 3 targets missed\nLog-in misses its target for storage failure (1 h) once in ",
            "1 min (host failure): Not tested\n", "30 d (network failure): Met\n",
            "[[\"host\",\"undecided\"],[\"storage\",\"missed\"],[\"network\",\"met\"]]");
     EXPECT(TYPED " --shard 1/2 --part a; " TYPED

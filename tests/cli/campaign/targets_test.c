@@ -179,8 +179,9 @@ Test(years_targets, a_rare_miss_says_whether_a_single_failure_has_it)
         "for rest in 'Recording=node_10m --set Failures.ComputerHardware.Every=365d' "
         "'Recording=site_10m --set Failures.SitePower.Every=36500d'; do set -- $rest; "
         "@ campaign d.json --years 2000 --method plain --target \"$(echo $1 | tr _ ' ')\" $2 $3 | "
-        "tr -s '\\n ' ' ' | grep -o 'exceeds the target\\|Missed only when'; done");
-    cr_expect_str_eq(outcome->out, "exceeds the target\nMissed only when\nexceeds the target\n",
+        "tr -s '\\n ' ' ' | grep -o 'misses its target\\|but only when\\|Missed only when'; done");
+    cr_expect_str_eq(outcome->out,
+                     "misses its target\nbut only when\nMissed only when\nmisses its target\n",
                      "%s%s", outcome->out, outcome->err);
     free(outcome);
 }
