@@ -7,7 +7,6 @@
 #include "campaign/subjects.h"
 #include "models/actions/hazards.h"
 #include "models/actions/ranges.h"
-#include "models/actions/wholes.h"
 #include "models/design/protection.h"
 #include "sim/base/interval.h"
 #include "sim/base/real.h"
@@ -633,29 +632,6 @@ static const char *dist_text(struct cs_arena *arena, const struct cs_dist *dist)
     return cs_text_keep(arena, &text);
 }
 
-static void add_wholes(const struct finish *f)
-{
-    const struct cs_design *design = f->campaign->scenario->design;
-    int count = 0;
-    const struct cs_hazard *defaults = cs_default_hazards(f->arena, design, &count);
-    for (const struct cs_hazard *plain = defaults; plain < defaults + count; plain++) {
-        for (int h = 0; cs_is_whole_or_part(plain->kind) && h < design->n_hazards; h++) {
-            const struct cs_hazard *hazard = &design->hazards[h];
-            if (hazard->kind != plain->kind || hazard->never ||
-                strcmp(hazard->name, plain->name) != 0) {
-                continue;
-            }
-            struct cs_sizing_process *process = &f->sizing->processes[h];
-            struct cs_whole wholes[CS_LEN(process->wholes)];
-            process->every_us = cs_dist_mean(&hazard->every.dist);
-            process->default_every_us = cs_dist_mean(&plain->every.dist);
-            for (int i = cs_wholes_of(f->arena, design, plain, wholes); i-- > 0;) {
-                process->wholes[i] = wholes[i].name;
-            }
-        }
-    }
-}
-
 static void add_processes(const struct finish *f)
 {
     const struct cs_design *design = f->campaign->scenario->design;
@@ -696,7 +672,6 @@ static void add_processes(const struct finish *f)
             .planned = is_planned(f, h),
         };
     }
-    add_wholes(f);
 }
 
 void cs_sizing_note(struct cs_arena *arena, struct cs_sizing *sizing, const char *note)

@@ -208,11 +208,6 @@ struct cs_sizing_process {
     double shortest_us, longest_us; /* the range of its mean time between failures */
     double strikes; /* a year */
     bool planned;   /* updates: work that somebody chose to do then */
-    /* Only for wholes and their parts (models/actions/wholes.h), else 0 and NULL: the mean time
-     * between failures, its default in this design, and the failures that may include this one in a
-     * plainer design. */
-    int64_t every_us, default_every_us;
-    const char *wholes[2];
 };
 
 /* False: it never happens in a campaign. */

@@ -9,6 +9,7 @@
 #include "cli/require_targets.h"
 #include "cli/warnings.h"
 #include "reports/campaigns/sizing_report.h"
+#include "reports/formats/format.h"
 #include "study/advice/advice.h"
 #include "study/years/rare_misses.h"
 
@@ -89,7 +90,14 @@ static bool prints_advice(const struct cs_args *args)
 
 bool cs_years_wants_advice(const struct cs_args *args)
 {
-    return cs_args_has(args, "report") || prints_advice(args);
+    size_t count = 0;
+    const char *const *files = cs_args_values(args, "report", &count);
+    bool wants = prints_advice(args);
+    for (size_t i = 0; i < count; i++) {
+        const struct cs_format *format = cs_format_for(files[i], CS_OF_CAMPAIGN);
+        wants |= format != NULL && (cs_format_is_document(format) || format->type == CS_FILE_JSON);
+    }
+    return wants;
 }
 
 int cs_years_report(const struct cs_args *args, const struct cs_args *asked,

@@ -1,4 +1,4 @@
-/* All changes that an assessment considered, each with its price and its effect. */
+/* The other changes that an assessment considered, each with its price and its effect. */
 #include <math.h>
 #include <string.h>
 
@@ -72,13 +72,13 @@ static const char *say_no_effect(const struct cs_assessment_summary *summary)
 }
 
 static void add_option(struct cs_document *document, const struct cs_upgrade *upgrade,
-                       const char *effect, enum cs_ink ink)
+                       const char *effect)
 {
     cs_tell_cell(document, upgrade->title);
     cs_tell_cell(document, upgrade->price.text == NULL && upgrade->price.purchases > 0
                                ? cs_doc_fixed(document, CS_T_ASSESS_NO_PRICE)
                                : cs_say_price(document, &upgrade->price));
-    cs_doc_add(document, effect, ink, 0);
+    cs_tell_cell(document, effect);
 }
 
 /* A short report leaves out the options that it has no effect for. */
@@ -91,7 +91,6 @@ static bool is_listed(const struct cs_assessment_layout *layout, const struct cs
                                        find_alone(assessment, it) != NULL);
 }
 
-/* The recommended ones come first. Their figures are in the table of changes. */
 static void add_table(const struct cs_assessment_layout *layout)
 {
     struct cs_document *document = layout->document;
@@ -103,13 +102,6 @@ static void add_table(const struct cs_assessment_layout *layout)
         {cs_doc_fixed(document, CS_T_ADVICE_EFFECT), CS_ALIGN_START, 1}};
     bool has_estimates = false;
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
-    for (size_t i = 0; i < assessment->n_steps; i++) {
-        for (size_t k = 0; k < assessment->steps[i].n_upgrades; k++) {
-            add_option(document, assessment->steps[i].upgrades[k],
-                       CS_SAID(document, CS_T_ASSESS_IS_STEP, {"number", summary->steps[i].number}),
-                       CS_INK_BOLD);
-        }
-    }
     const char *above = NULL, *as_above = cs_doc_fixed(document, CS_T_ASSESS_AS_ABOVE);
     const struct cs_upgrade **useless = CS_NEW_ARRAY(document->arena, const struct cs_upgrade *,
                                                      assessment->n_upgrades + 1);
@@ -124,12 +116,12 @@ static void add_table(const struct cs_assessment_layout *layout)
         if (effect == NULL) {
             useless[n_useless++] = it;
         } else {
-            add_option(document, it, cs_same_text(effect, above) ? as_above : effect, CS_INK_PLAIN);
+            add_option(document, it, cs_same_text(effect, above) ? as_above : effect);
             above = effect;
         }
     }
     for (size_t i = 0; i < n_useless; i++) {
-        add_option(document, useless[i], i > 0 ? as_above : say_no_effect(summary), CS_INK_PLAIN);
+        add_option(document, useless[i], i > 0 ? as_above : say_no_effect(summary));
     }
     if (!cs_doc_drop_if_empty(document) && has_estimates) {
         cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_ASSESS_OPTIONS_ARE));
@@ -179,7 +171,7 @@ static void add_untried(const struct cs_assessment_layout *layout)
 void cs_assessment_add_options(const struct cs_assessment_layout *layout)
 {
     const struct cs_assessment *assessment = layout->summary->assessment;
-    size_t count = assessment->n_steps + layout->summary->n_untried;
+    size_t count = layout->summary->n_untried;
     for (size_t i = 0; i < assessment->n_upgrades; i++) {
         count += is_listed(layout, &assessment->upgrades[i]);
     }

@@ -5,7 +5,7 @@
 
 #include "reports/language/folders.h"
 
-enum { CAUSES_NAMED = 3, MISSES_TOLD = 3 };
+enum { CAUSES_NAMED = 2, MISSES_TOLD = 3 };
 
 /* Where its servers differ, the figures are those of the worst. */
 static const char *name_of(const struct cs_document *words, const struct cs_subject *subject,

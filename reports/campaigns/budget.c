@@ -86,7 +86,7 @@ static void add_line(struct cs_document *document, const struct cs_budget_line *
 }
 
 static void tell_service(struct cs_document *document, const struct cs_sizing_service *service,
-                         size_t most, const struct cs_sizing_wish *wish)
+                         size_t most)
 {
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_SIZE_BEGAN_WITH), CS_ALIGN_START, 1},
@@ -97,41 +97,39 @@ static void tell_service(struct cs_document *document, const struct cs_sizing_se
     const struct cs_budget *budget = cs_budget_make(document, service, most);
     for (size_t i = 0; i < budget->count; i++) {
         struct cs_budget_line line = budget->lines[i];
-        if (cs_is_for_customer(wish)) { /* as on the first page */
-            line.name = cs_doc_sentence(document, cs_failure_title(document->arena, line.name));
-        }
+        line.name = cs_doc_sentence(document, cs_failure_title(document->arena, line.name));
         add_line(document, &line, CS_INK_PLAIN);
     }
     add_line(document, &budget->total, CS_INK_BOLD);
 }
 
+bool cs_has_own_tables(const struct cs_sizing *sizing, const struct cs_sizing_service *service)
+{
+    const struct cs_sizing_service *first = cs_sizing_headline(sizing);
+    return service != first && cs_is_subject(sizing, service) &&
+           service->downtime_us.value != first->downtime_us.value;
+}
+
 void cs_tell_budget(struct cs_document *document, const struct cs_sizing *sizing,
                     const struct cs_sizing_wish *wish)
 {
-    bool all = wish->detail == CS_DETAIL_ALL;
+    const bool all = wish->detail == CS_DETAIL_ALL;
+    const size_t most = all                      ? SIZE_MAX
+                        : wish->pictured != NULL ? CS_BUDGET_LINES_REPORT
+                                                 : CS_BUDGET_LINES;
     const struct cs_sizing_service *first = cs_sizing_headline(sizing);
-    size_t told = 0;
     cs_doc_section(document, "budget", CS_T_SIZE_ALL_CAUSES);
-    if (first != NULL && first->n_causes > 0) {
-        tell_service(document, first,
-                     all                      ? SIZE_MAX
-                     : wish->pictured != NULL ? CS_BUDGET_LINES_REPORT
-                                              : CS_BUDGET_LINES,
-                     wish);
-        told++;
+    const size_t start = document->count;
+    if (first->n_causes > 0) {
+        tell_service(document, first, most);
     }
     for (size_t i = 0; i < sizing->n_services; i++) {
-        const struct cs_sizing_service *service = &sizing->services[i];
-        if (service != first && service->n_causes > 0 && (all || cs_is_subject(sizing, service))) {
-            tell_service(document, service,
-                         all                    ? SIZE_MAX
-                         : wish->cover->is_full ? CS_BUDGET_LINES_REPORT
-                                                : CS_BUDGET_LINES,
-                         wish);
-            told++;
+        const struct cs_sizing_service *it = &sizing->services[i];
+        if (it != first && it->n_causes > 0 && (all || cs_has_own_tables(sizing, it))) {
+            tell_service(document, it, most);
         }
     }
-    if (told == 0) {
+    if (document->count == start) {
         cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_SIZE_NO_CAUSES));
     }
 }

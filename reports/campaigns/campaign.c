@@ -92,23 +92,6 @@ void cs_tell_missed(struct cs_document *document, const struct cs_sizing_missed 
     }
 }
 
-/* What most agreements do not count, and what is left without it. */
-static void tell_planned(struct cs_document *document, const struct cs_sizing_service *service)
-{
-    struct cs_arena *arena = document->arena;
-    double rest = service->downtime_us.value - (double)service->planned_us;
-    double others = service->outages.value - service->planned_outages;
-    if (service->planned_outages > 0) {
-        cs_doc_text(document, CS_INK_PLAIN,
-                    CS_SAID(document, CS_T_SIZE_PLANNED,
-                            {"span", cs_say_span(arena, (double)service->planned_us)},
-                            {"count", cs_say_count(arena, service->planned_outages)},
-                            {"share", cs_say_share(arena, 1 - rest / (double)CS_YEAR)},
-                            {"rest", cs_say_span(arena, rest)},
-                            {"others", cs_say_count(arena, others)}));
-    }
-}
-
 bool cs_sizing_is_assumed(const char *provenance)
 {
     return provenance != NULL && strcmp(provenance, "assumed") == 0;
@@ -162,75 +145,32 @@ bool cs_end_first_screen(struct cs_document *document)
     return document->is_screen;
 }
 
-/* What the first page has no room for. */
-static void tell_details(struct cs_document *document, const struct cs_sizing *sizing,
-                         const struct cs_sizing_wish *wish)
-{
-    const struct cs_sizing_service *service = cs_sizing_headline(sizing);
-    cs_doc_section(document, "details", CS_T_FRONT_DETAILS);
-    if (has_estimate(service)) {
-        tell_estimate(document, service);
-    }
-    tell_planned(document, service);
-    if (!cs_is_for_customer(wish)) {
-        cs_tell_computed(document, service);
-    }
-    cs_tell_errors(document, &sizing, 0, NULL);
-    document->count -= document->blocks[document->count - 1].kind == CS_BLOCK_SECTION;
-}
-
-/* The first page has the first few. Specialists also get the options that make the changes. */
+/* The first page has the first few, without the options that make the changes. */
 static void tell_all_advice(struct cs_document *document, const struct cs_sizing_wish *wish)
 {
-    const struct cs_advice_list *advice = wish->pictured == NULL ? NULL : wish->pictured->advice;
-    bool is_brief = cs_is_for_customer(wish);
-    if (advice == NULL || advice->count <= (is_brief ? CS_MOST_RECOMMENDATIONS : 0)) {
-        return;
-    }
-    const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_ASSESS_CHANGE), CS_ALIGN_START, 1},
-        {cs_doc_fixed(document, CS_T_ADVICE_EFFECT), CS_ALIGN_START, 1},
-        {cs_doc_fixed(document, CS_T_ADVICE_DRAWBACK), CS_ALIGN_START, 1}};
-    cs_doc_section(document, "recommendations", CS_T_SIZE_ALL_ADVICE);
-    cs_doc_text(
-        document, CS_INK_PLAIN,
-        cs_doc_fixed(document, is_brief ? CS_T_SIZE_ALL_ADVICE_IS : CS_T_ADVICE_METHOD_YEARS));
-    cs_doc_table(document, NULL, columns, CS_LEN(columns));
-    for (size_t i = 0; i < advice->count; i++) {
-        cs_tell_cell(document, advice->list[i].title);
-        cs_tell_cell(document, advice->list[i].effect);
-        cs_tell_cell(document, advice->list[i].drawback);
-    }
-    for (size_t i = 0; i < advice->count && !is_brief; i++) {
-        cs_doc_text(document, CS_INK_PLAIN, advice->list[i].title);
-        cs_doc_advice_option(document, &advice->list[i]);
+    if (wish->pictured != NULL) {
+        cs_doc_advice_list(document, wish->pictured->advice, CS_T_SIZE_ALL_ADVICE,
+                           CS_T_ADVICE_METHOD_YEARS);
     }
 }
 
 static void tell_appendix(struct cs_document *document, const struct cs_sizing *sizing,
+                          const struct cs_campaign_summary *summary,
                           const struct cs_sizing_wish *wish)
 {
-    const bool is_full = !cs_is_for_customer(wish);
     cs_doc_part(document, cs_doc_fixed(document, CS_T_FRONT_APPENDIX));
-    tell_details(document, sizing, wish);
+    cs_tell_errors(document, &sizing, 0, NULL);
     tell_all_advice(document, wish);
-    cs_tell_targets(document, &sizing, 1);
+    if (summary->limits.left_out != NULL || wish->cover->sections.count > 0) {
+        cs_tell_targets(document, &sizing, 1);
+    }
     cs_tell_services(document, sizing, wish);
     cs_tell_budget(document, sizing, wish);
     cs_tell_influences(document, sizing, wish);
-    if (wish->detail == CS_DETAIL_ALL || wish->cover->is_full) {
-        cs_tell_spread(document, sizing);
-    }
-    if (is_full) {
-        cs_tell_rates(document, sizing);
-    }
-    cs_tell_processes(document, sizing, wish);
-    cs_tell_left_out(document, &sizing, 1, !is_full);
-    if (is_full) {
-        cs_tell_worst(document, sizing, wish);
-    }
+    cs_tell_rates(document, sizing);
+    cs_tell_failure_sections(document, (struct cs_rated_designs){&sizing, 1, NULL}, wish);
+    cs_tell_worst(document, sizing, wish);
     cs_tell_method(document, &sizing, 1, wish);
-    cs_tell_notes(document, sizing);
 }
 
 struct cs_document *cs_tell_sizing(struct cs_arena *arena, const struct cs_sizing *sizing,
@@ -259,10 +199,9 @@ struct cs_document *cs_tell_sizing(struct cs_arena *arena, const struct cs_sizin
         return document;
     }
     if (summary->service != NULL && cs_wants_appendix(wish)) {
-        tell_appendix(document, sizing, wish);
+        tell_appendix(document, sizing, summary, wish);
     } else if (summary->service != NULL && !wish->cover->is_short) {
-        cs_tell_processes(document, sizing, wish);
-        cs_tell_left_out(document, &sizing, 1, true);
+        cs_tell_failure_sections(document, (struct cs_rated_designs){&sizing, 1, NULL}, wish);
     }
     cs_tell_commands(document, &sizing, 1);
     return document;

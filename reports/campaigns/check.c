@@ -89,12 +89,3 @@ void cs_tell_errors(struct cs_document *document, const struct cs_sizing *const 
                     : CS_SAID(document, CS_T_SIZE_ERRORS_IN, {"whose", whose}, {"errors", errors}));
     cs_doc_command(document, sizing->review_command);
 }
-
-void cs_tell_computed(struct cs_document *document, const struct cs_sizing_service *service)
-{
-    if (!service->has_exact) {
-        return;
-    }
-    const char *span = cs_say_span(document->arena, service->exact_downtime_us);
-    cs_doc_text(document, CS_INK_PLAIN, CS_SAID(document, CS_T_SIZE_EXACT, {"span", span}));
-}

@@ -6,9 +6,10 @@
 #include "reports/campaigns/pictures.h"
 #include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/layout.h"
+#include "reports/campaigns/summary/parts.h"
 #include "reports/campaigns/verdicts.h"
 
-enum { ROUGHLY = 12, OTHERS_MOST = 6, LETTERS = 26 };
+enum { ROUGHLY = 12, LETTERS = 26 };
 
 const char *cs_design_letter(struct cs_arena *arena, size_t design)
 {
@@ -100,62 +101,29 @@ static const char *say_bounds(const struct cs_document *document,
         {"high", cs_arena_printf(document->arena, "%s%s", sign, less ? said.low : said.high)});
 }
 
-static void add_design(struct cs_document *document, const struct cs_sizing_comparison *comparison,
-                       const struct cs_sizing_difference *difference, size_t design, bool is_plain)
-{
-    struct cs_arena *arena = document->arena;
-    const struct cs_sizing_service *service = cs_sizing_find(comparison->designs[design],
-                                                             difference->subject);
-    cs_tell_cell(document, cs_design_label(document, comparison, design));
-    if (service == NULL) {
-        for (int i = 0; i < 3; i++) {
-            cs_tell_cell(document, "");
-        }
-    } else {
-        cs_tell_available(document, service);
-    }
-    if (design == 0) {
-        for (int i = is_plain; i < 2; i++) {
-            cs_tell_cell(document, "");
-        }
-        return;
-    }
-    enum cs_sizing_means means = cs_sizing_means_of(comparison, difference, design);
-    /* with its bounds in the same cell: a terminal has no room for another column */
-    cs_doc_add(document,
-               !difference->less_us[design].known
-                   ? "?"
-                   : cs_arena_printf(arena, "%s (%s)",
-                                     cs_say_design_change(document, comparison, difference, design),
-                                     say_bounds(document, comparison, difference, design)),
-               ink_of(means), 0);
-    if (is_plain) {
-        return;
-    }
-    cs_tell_cell(document,
-                 means == CS_MEANS_UNKNOWN
-                     ? "?"
-                     : CS_SAID(document, CS_T_SIZE_TIMES_BETTER,
-                               {"better", cs_say_whole(arena, difference->better[design])},
-                               {"worse", cs_say_whole(arena, difference->worse[design])}));
-}
-
 static void tell_difference(struct cs_document *document,
                             const struct cs_sizing_comparison *comparison,
-                            const struct cs_sizing_difference *difference, bool is_plain)
+                            const struct cs_sizing_difference *difference)
 {
-    is_plain = is_plain || difference->better == NULL;
     const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_SIZE_A_DESIGN), CS_ALIGN_START, 2},
+        {cs_doc_fixed(document, CS_T_SIZE_A_DESIGN), CS_ALIGN_START, 1},
         {cs_doc_fixed(document, CS_T_SIZE_AVAILABLE), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_OUTAGES_YEAR), CS_ALIGN_END, 0},
-        {cs_doc_fixed(document, CS_T_SIZE_CHANGE), CS_ALIGN_START, 2},
-        {cs_doc_fixed(document, CS_T_SIZE_BETTER), CS_ALIGN_START, 1}};
-    cs_doc_table(document, cs_sizing_name(document, difference->subject), columns,
-                 CS_LEN(columns) - is_plain);
+        {cs_doc_fixed(document, CS_T_SIZE_CHANGE), CS_ALIGN_START, 1}};
+    cs_doc_table(document, cs_sizing_name(document, difference->subject), columns, CS_LEN(columns));
     for (size_t i = 0; i < comparison->n_designs; i++) {
-        add_design(document, comparison, difference, i, is_plain);
+        cs_tell_cell(document, cs_design_label(document, comparison, i));
+        cs_tell_available(document, cs_sizing_find(comparison->designs[i], difference->subject));
+        if (i == 0 || !difference->less_us[i].known) {
+            cs_tell_cell(document, i == 0 ? "" : "?");
+            continue;
+        }
+        cs_doc_add(document,
+                   cs_arena_printf(document->arena, "%s (%s)",
+                                   cs_say_design_change(document, comparison, difference, i),
+                                   say_bounds(document, comparison, difference, i)),
+                   ink_of(cs_sizing_means_of(comparison, difference, i)), 0);
     }
 }
 
@@ -170,126 +138,40 @@ size_t cs_sizing_first_difference(const struct cs_sizing_comparison *comparison)
     return 0;
 }
 
-/* Each subject has a table of all designs. */
-static bool has_table(const struct cs_sizing_comparison *comparison, size_t index)
-{
-    const struct cs_sizing *first = comparison->designs[0];
-    return cs_is_subject(first, cs_sizing_find(first, comparison->differences[index].subject));
-}
-
-static bool differs_anywhere(const struct cs_sizing_comparison *comparison, size_t index)
-{
-    bool differs = false;
-    for (size_t i = 1; i < comparison->n_designs; i++) {
-        differs = differs || cs_sizing_differs(comparison, &comparison->differences[index], i);
-    }
-    return differs;
-}
-
-/* What else differs, by how much, in each of the designs `from` … `to` - 1; with bounds where there
- * is but one. */
-static void tell_others(struct cs_document *document, const struct cs_sizing_comparison *comparison,
-                        size_t first, size_t from, size_t to)
-{
-    struct cs_column columns[OTHERS_MOST + 2] = {
-        {cs_doc_fixed(document, CS_T_SIZE_OTHERS_DIFFER), CS_ALIGN_START, 1}};
-    bool pair = comparison->n_designs == 2;
-    for (size_t i = from; i < to; i++) {
-        const char *letter = i < LETTERS
-                                 ? cs_arena_printf(document->arena, "%c", (char)('A' + (int)i))
-                                 : comparison->labels[i];
-        columns[1 + i - from] = (struct cs_column){
-            pair ? cs_doc_fixed(document, CS_T_SIZE_CHANGE) : letter, CS_ALIGN_END, 0};
-    }
-    columns[2] = pair ? (struct cs_column){cs_doc_fixed(document, CS_T_SIZE_CHANGE_BETWEEN),
-                                           CS_ALIGN_START, 0}
-                      : columns[2];
-    cs_doc_table(document, NULL, columns, 1 + to - from + pair);
-    for (size_t i = 0; i < comparison->n_differences; i++) {
-        const struct cs_sizing_difference *difference = &comparison->differences[i];
-        if (i == first || has_table(comparison, i) || !differs_anywhere(comparison, i)) {
-            continue;
-        }
-        cs_tell_cell(document, cs_sizing_name(document, difference->subject));
-        for (size_t j = from; j < to; j++) {
-            bool is_told = pair || cs_sizing_differs(comparison, difference, j);
-            cs_doc_add(document,
-                       is_told ? cs_say_design_change(document, comparison, difference, j) : "",
-                       ink_of(cs_sizing_means_of(comparison, difference, j)), 0);
-            if (pair) {
-                cs_tell_cell(document, say_bounds(document, comparison, difference, j));
-            }
-        }
-    }
-    (void)cs_doc_drop_if_empty(document);
-}
-
-/* Of what is the same in all designs, the names are enough. */
-static void tell_equals(struct cs_document *document, const struct cs_sizing_comparison *comparison,
-                        size_t first)
-{
-    struct cs_text names = {0};
-    for (size_t i = 0; i < comparison->n_differences; i++) {
-        if (i != first && !has_table(comparison, i) && !differs_anywhere(comparison, i)) {
-            cs_text_printf(&names, "%s%s", names.length == 0 ? "" : ", ",
-                           cs_sizing_name(document, comparison->differences[i].subject));
-        }
-    }
-    if (names.length > 0) {
-        cs_doc_text(document, CS_INK_PLAIN,
-                    CS_SAID(document, CS_T_SIZE_EQUAL, {"names", names.bytes}));
-    }
-    cs_text_free(&names);
-}
-
+/* A table for each subject, or with --verbose for each service. */
 static void tell_differences(struct cs_document *document,
                              const struct cs_sizing_comparison *comparison,
                              const struct cs_sizing_wish *wish)
 {
-    size_t first = cs_sizing_first_difference(comparison);
-    bool all = wish->detail == CS_DETAIL_ALL;
+    const struct cs_sizing *design = comparison->designs[0];
+    const size_t first = cs_sizing_first_difference(comparison);
     if (comparison->n_differences == 0 || comparison->n_designs == 1) {
         return;
     }
     cs_doc_section(document, "designs", CS_T_SIZE_COMPARED);
     cs_tell_picture(document, wish, CS_DRAWING_DIFFERENCES);
-    tell_difference(document, comparison, &comparison->differences[first],
-                    cs_is_for_customer(wish));
+    tell_difference(document, comparison, &comparison->differences[first]);
     for (size_t i = 0; i < comparison->n_differences; i++) {
-        if (i != first && (all || has_table(comparison, i))) {
-            tell_difference(document, comparison, &comparison->differences[i],
-                            cs_is_for_customer(wish));
+        const struct cs_sizing_difference *it = &comparison->differences[i];
+        if (i != first && (wish->detail == CS_DETAIL_ALL ||
+                           cs_is_subject(design, cs_sizing_find(design, it->subject)))) {
+            tell_difference(document, comparison, it);
         }
     }
-    if (!all) {
-        for (size_t i = 1; i < comparison->n_designs; i += OTHERS_MOST) {
-            size_t end = i + OTHERS_MOST;
-            tell_others(document, comparison, first, i,
-                        end < comparison->n_designs ? end : comparison->n_designs);
-        }
-        tell_equals(document, comparison, first);
-    }
-    cs_doc_text(
-        document, CS_INK_FAINT,
-        CS_SAID(document, cs_is_for_customer(wish) ? CS_T_SIZE_PAIRED_PLAIN : CS_T_SIZE_PAIRED,
-                {"count", cs_say_whole(document->arena, comparison->designs[0]->replications)}));
     cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_SIZE_UNCLEAR));
     cs_tell_picture(document, wish, CS_DRAWING_LENGTHS);
 }
 
-static void tell_details(struct cs_document *document,
-                         const struct cs_sizing_comparison *comparison)
+/* What the summary has only for two designs, or in part. */
+static void tell_details(struct cs_document *document, const struct cs_comparison_summary *summary)
 {
-    const char **verdicts = cs_lettered_verdicts(document->arena, document->cover->language,
-                                                 comparison);
-    cs_doc_section(document, "details", CS_T_FRONT_DETAILS);
-    for (size_t i = 1; i < comparison->n_designs; i++) {
-        cs_doc_text(document, CS_INK_PLAIN, verdicts[i - 1]);
-    }
+    const struct cs_sizing_comparison *comparison = summary->comparison;
     for (size_t i = 0; i < comparison->n_designs; i++) {
         cs_tell_errors(document, comparison->designs, i, cs_design_title(comparison, i));
     }
-    cs_tell_targets(document, comparison->designs, comparison->n_designs);
+    if (comparison->n_designs > 2 || summary->targets.left_out != NULL) {
+        cs_tell_targets(document, comparison->designs, comparison->n_designs);
+    }
 }
 
 /* "one server, two nodes" or, where a title has no room for that, "10 designs". */
@@ -308,63 +190,17 @@ static const char *all_labels(struct cs_arena *arena, const struct cs_sizing_com
                            {"count", cs_say_whole(arena, comparison->n_designs)});
 }
 
-static bool has_failure(const struct cs_sizing *sizing, const struct cs_sizing_process *process)
-{
-    for (size_t i = 0; i < sizing->n_processes; i++) {
-        const struct cs_sizing_process *other = &sizing->processes[i];
-        bool mended = process->repair != NULL && other->repair != NULL
-                          ? strcmp(process->repair, other->repair) == 0
-                          : process->repair == other->repair;
-        if (strcmp(process->name, other->name) == 0 && strcmp(process->every, other->every) == 0 &&
-            mended) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* The first design, without the failures that only others have a rate for. */
-static const struct cs_sizing *first_alone(struct cs_arena *arena,
-                                           const struct cs_sizing_comparison *comparison)
-{
-    const struct cs_sizing *first = comparison->designs[0];
-    struct cs_sizing *own = CS_COPY_ARRAY(arena, first, 1);
-    own->processes = CS_NEW_ARRAY(arena, struct cs_sizing_process, first->n_processes + 1);
-    own->n_processes = 0;
-    for (size_t p = 0; p < first->n_processes; p++) {
-        const struct cs_sizing_process *it = &first->processes[p];
-        if (cs_has_rate(it) ||
-            !cs_kind_has_rate(comparison->designs, comparison->n_designs, it->kind_title)) {
-            own->processes[own->n_processes++] = *it;
-        }
-    }
-    return own;
-}
-
-/* The failures of the first design, and what each other has beyond them. */
 static void tell_failures(struct cs_document *document,
                           const struct cs_sizing_comparison *comparison,
                           const struct cs_sizing_wish *wish)
 {
-    cs_tell_processes(document, first_alone(document->arena, comparison), wish);
-    for (size_t i = 1; i < comparison->n_designs; i++) {
-        struct cs_sizing own = {0};
-        own.processes = CS_NEW_ARRAY(document->arena, struct cs_sizing_process,
-                                     comparison->designs[i]->n_processes + 1);
-        for (size_t p = 0; p < comparison->designs[i]->n_processes; p++) {
-            const struct cs_sizing_process *process = &comparison->designs[i]->processes[p];
-            if (cs_has_rate(process) && !has_failure(comparison->designs[0], process)) {
-                own.processes[own.n_processes++] = *process;
-            }
-        }
-        if (own.n_processes > 0) {
-            cs_tell_more_processes(document, &own, wish,
-                                   CS_SAID(document, CS_T_SIZE_PROCESSES_ALSO,
-                                           {"name", cs_design_label(document, comparison, i)}));
-        }
+    const char **letters = CS_NEW_ARRAY(document->arena, const char *, comparison->n_designs);
+    for (size_t i = 0; i < comparison->n_designs; i++) {
+        letters[i] = cs_design_letter(document->arena, i);
     }
-    cs_tell_left_out(document, comparison->designs, comparison->n_designs,
-                     cs_is_for_customer(wish));
+    cs_tell_failure_sections(
+        document, (struct cs_rated_designs){comparison->designs, comparison->n_designs, letters},
+        wish);
 }
 
 static void tell_rest(struct cs_document *document, const struct cs_sizing_comparison *comparison,
@@ -373,8 +209,6 @@ static void tell_rest(struct cs_document *document, const struct cs_sizing_compa
     tell_differences(document, comparison, wish);
     tell_failures(document, comparison, wish);
     cs_tell_method(document, comparison->designs, comparison->n_designs, wish);
-    cs_tell_notes(document,
-                  cs_sizing_whole(document->arena, comparison->designs, comparison->n_designs));
     cs_tell_commands(document, comparison->designs, comparison->n_designs);
 }
 
@@ -431,7 +265,7 @@ struct cs_document *cs_tell_comparison(struct cs_arena *arena,
     }
     if (summary->is_compared && cs_wants_appendix(wish)) {
         cs_doc_part(document, cs_doc_fixed(document, CS_T_FRONT_APPENDIX));
-        tell_details(document, comparison);
+        tell_details(document, summary);
         tell_rest(document, comparison, wish);
         return document;
     }

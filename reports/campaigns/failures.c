@@ -1,86 +1,33 @@
-/* The failures of a design. Those that differ only in what they affect share one row. */
+/* The failures of one or several designs. Those of a kind with the same values share a row. */
+#include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
-#include "reports/campaigns/summary/parts.h"
-#include "reports/campaigns/tell.h"
-
-/* A failure and all others with the same numbers: "server hardware failure" of "Cluster1,
- * Cluster2". */
-struct kind {
-    const struct cs_sizing_process *first;
-    const char *name; /* its identifier in designs, "ServerHardware" */
-    struct cs_text of;
-    const char **parts; /* the same, one by one */
-    size_t n_parts;
-    double strikes;
-};
+#include "reports/campaigns/summary/page.h"
 
 #define OF " of "
 
-/* The length of the identifier of its kind. */
-static size_t name_length(const struct cs_sizing_process *process)
-{
-    const char *of = strstr(process->name, OF);
-    return of == NULL ? strlen(process->name) : (size_t)(of - process->name);
-}
+struct kind {
+    const struct cs_sizing_process *first;
+    const char *name; /* its identifier in designs, "ServerHardware" */
+    const char **parts;
+    size_t n_parts;
+    const char *designs; /* the labels of those that have it */
+    size_t n_designs, last_design;
+    size_t order; /* in the designs */
+    double share; /* the most that one such failure has of the downtime of a service */
+};
 
-/* "server hardware failure (ServerHardware)": whoever wants to change it needs the identifier. */
-static const char *title_of(const struct cs_document *document, const struct kind *kind)
-{
-    const char *title = kind->first->kind_title;
-    return strcmp(title, kind->name) == 0
-               ? kind->name
-               : cs_arena_printf(document->arena, "%s (%s)", title, kind->name);
-}
+struct kinds {
+    struct kind *list;
+    size_t count;
+};
 
-static bool is_kind(const struct kind *kind, const struct cs_sizing_process *process)
-{
-    const struct cs_sizing_process *first = kind->first;
-    size_t length = name_length(process);
-    return strlen(kind->name) == length && strncmp(kind->name, process->name, length) == 0 &&
-           cs_same_text(first->every, process->every) &&
-           cs_same_text(first->repair, process->repair) &&
-           cs_same_text(first->provenance, process->provenance) &&
-           cs_same_text(first->source, process->source) &&
-           cs_same_text(first->repair_provenance, process->repair_provenance) &&
-           cs_same_text(first->repair_source, process->repair_source);
-}
+/* ---- Where values are from ---- */
 
-static struct kind *find_kinds(struct cs_arena *arena, const struct cs_sizing *sizing,
-                               size_t *count)
-{
-    struct kind *kinds = CS_NEW_ARRAY(arena, struct kind, sizing->n_processes + 1);
-    *count = 0;
-    for (size_t i = 0; i < sizing->n_processes; i++) {
-        const struct cs_sizing_process *process = &sizing->processes[i];
-        size_t length = name_length(process);
-        size_t at = 0;
-        while (at < *count && !is_kind(&kinds[at], process)) {
-            at++;
-        }
-        if (at == *count) {
-            kinds[(*count)++] = (struct kind){
-                .first = process,
-                .name = cs_arena_text(arena, process->name, length),
-                .parts = CS_NEW_ARRAY(arena, const char *, sizing->n_processes - i)};
-        }
-        kinds[at].strikes += process->strikes;
-        if (process->name[length] != '\0') {
-            kinds[at].parts[kinds[at].n_parts++] = process->name + length + strlen(OF);
-            cs_text_printf(&kinds[at].of, "%s%s", kinds[at].of.length == 0 ? "" : ", ",
-                           process->name + length + strlen(OF));
-        }
-    }
-    return kinds;
-}
-
-static const char *names_of(const struct kind *kind)
-{
-    return kind->of.bytes == NULL ? "" : kind->of.bytes;
-}
-
-const char *cs_say_provenance(const struct cs_document *document, const char *provenance,
-                              const char *source)
+/* "assumed: one server in ten breaks down in a year" */
+static const char *say_provenance(const struct cs_document *document, const char *provenance,
+                                  const char *source)
 {
     static const char ours[] = "ours: "; /* which goes without saying of what is assumed */
     const char *word = provenance == NULL ? "" : provenance;
@@ -96,141 +43,215 @@ const char *cs_say_provenance(const struct cs_document *document, const char *pr
                            source + (skips ? strlen(ours) : 0));
 }
 
-const char *cs_say_origin(const struct cs_document *document,
-                          const struct cs_sizing_process *process, bool sources)
-{
-    const char *often = cs_say_provenance(document, process->provenance,
-                                          sources ? process->source : NULL);
-    if (process->repair_provenance == NULL ||
-        (cs_same_text(process->provenance, process->repair_provenance) &&
-         (process->repair_source == NULL || !sources ||
-          cs_same_text(process->repair_source, process->source)))) {
-        return often;
-    }
-    const char *lasts = cs_say_provenance(document, process->repair_provenance,
-                                          sources ? process->repair_source : NULL);
-    return CS_SAID(document, sources ? CS_T_SIZE_ORIGINS : CS_T_SIZE_ORIGINS_BRIEFLY,
-                   {"often", often}, {"long", lasts});
-}
-
 void cs_tell_origin(struct cs_document *document, const struct cs_sizing_process *process,
                     bool sources)
 {
-    bool assumed = cs_sizing_is_assumed(process->provenance) ||
-                   cs_sizing_is_assumed(process->repair_provenance);
-    cs_doc_add(document, cs_say_origin(document, process, sources),
-               assumed ? CS_INK_DOUBT : CS_INK_PLAIN, 0);
+    const char *text = say_provenance(document, process->provenance,
+                                      sources ? process->source : NULL);
+    if (process->repair_provenance != NULL &&
+        (!cs_same_text(process->provenance, process->repair_provenance) ||
+         (sources && process->repair_source != NULL &&
+          !cs_same_text(process->repair_source, process->source)))) {
+        text = CS_SAID(document, sources ? CS_T_SIZE_ORIGINS : CS_T_SIZE_ORIGINS_BRIEFLY,
+                       {"often", text},
+                       {"long", say_provenance(document, process->repair_provenance,
+                                               sources ? process->repair_source : NULL)});
+    }
+    cs_tell_cell(document, text);
 }
 
-static const char *repair_of(const struct cs_document *document, const struct kind *kind)
+/* ---- Rows ---- */
+
+static bool is_of(const struct kind *kind, const char *failure)
 {
-    return kind->first->repair == NULL ? cs_doc_fixed(document, CS_T_SIZE_BY_ITSELF)
-                                       : kind->first->repair;
+    const size_t length = strlen(kind->name);
+    return strncmp(kind->name, failure, length) == 0 &&
+           (failure[length] == '\0' || strncmp(failure + length, OF, strlen(OF)) == 0);
 }
 
-/* In plain words, and without the sources. */
-static void tell_plainly(struct cs_document *document, const struct kind *kinds, size_t count)
+static bool has_values(const struct kind *kind, const struct cs_sizing_process *process)
+{
+    const struct cs_sizing_process *first = kind->first;
+    return cs_same_text(first->every, process->every) &&
+           cs_same_text(first->repair, process->repair) &&
+           cs_same_text(first->provenance, process->provenance) &&
+           cs_same_text(first->repair_provenance, process->repair_provenance);
+}
+
+static struct kind *kind_of(struct cs_arena *arena, struct kinds *kinds, size_t room,
+                            const struct cs_sizing_process *process)
+{
+    struct kind *it = kinds->list;
+    while (it < kinds->list + kinds->count &&
+           !(is_of(it, process->name) && has_values(it, process))) {
+        it++;
+    }
+    if (it == kinds->list + kinds->count) {
+        const char *of = strstr(process->name, OF);
+        *it = (struct kind){
+            .first = process,
+            .order = kinds->count++,
+            .name = of == NULL ? process->name
+                               : cs_arena_text(arena, process->name, (size_t)(of - process->name)),
+            .parts = CS_NEW_ARRAY(arena, const char *, room)};
+    }
+    return it;
+}
+
+/* Whoever reads the table should check the first rows first. */
+static void weigh(struct kind *kind, const struct cs_sizing *sizing)
+{
+    for (size_t i = 0; i < sizing->n_services; i++) {
+        const struct cs_sizing_service *it = &sizing->services[i];
+        for (size_t k = 0; it->kind == sizing->services->kind && k < it->n_causes; k++) {
+            if (it->budget_us > 0 && is_of(kind, it->causes[k].name)) {
+                kind->share = fmax(kind->share,
+                                   (double)it->causes[k].downtime_us / (double)it->budget_us);
+            }
+        }
+    }
+}
+
+static int by_share(const void *a, const void *b)
+{
+    const struct kind *one = a, *other = b;
+    return one->share != other->share ? (one->share > other->share ? -1 : 1)
+                                      : (one->order > other->order) - (one->order < other->order);
+}
+
+static struct kinds find_kinds(const struct cs_document *words, struct cs_rated_designs designs)
+{
+    size_t room = 1, most = 1;
+    for (size_t d = 0; d < designs.count; d++) {
+        room += designs.list[d]->n_processes;
+        most = most > designs.list[d]->n_processes ? most : designs.list[d]->n_processes;
+    }
+    struct kinds kinds = {CS_NEW_ARRAY(words->arena, struct kind, room), 0};
+    for (size_t d = 0; d < designs.count; d++) {
+        const struct cs_sizing *sizing = designs.list[d];
+        for (const struct cs_sizing_process *process = sizing->processes;
+             process < sizing->processes + sizing->n_processes; process++) {
+            struct kind *it = cs_has_rate(process) ? kind_of(words->arena, &kinds, most, process)
+                                                   : NULL;
+            if (it != NULL && (it->n_designs == 0 || it->last_design != d)) {
+                it->n_designs++;
+                it->last_design = d;
+                it->designs = cs_join(words, it->designs, ", ",
+                                      designs.labels == NULL ? NULL : designs.labels[d]);
+                weigh(it, sizing);
+            }
+            if (it != NULL && it->n_designs == 1 && process->target != NULL) {
+                it->parts[it->n_parts++] = process->target;
+            }
+        }
+    }
+    qsort(kinds.list, kinds.count, sizeof *kinds.list, by_share);
+    return kinds;
+}
+
+/* A kind with several rows is told apart by the designs that have each, else by its parts. */
+static const char *say_kind(const struct cs_document *words, const struct kinds *kinds,
+                            const struct kind *kind, size_t n_designs)
+{
+    const char *designs = kind->n_designs < n_designs ? kind->designs : NULL;
+    bool needs_parts = false;
+    for (const struct kind *it = kinds->list; it < kinds->list + kinds->count; it++) {
+        needs_parts |= it != kind && kind->n_parts > 0 && it->last_design == kind->last_design &&
+                       strcmp(it->first->kind_title, kind->first->kind_title) == 0;
+    }
+    const char *detail = cs_join(
+        words, needs_parts ? cs_say_parts(words, kind->parts, kind->n_parts) : NULL, "; ", designs);
+    const char *title = cs_doc_sentence(words, kind->first->kind_title);
+    return detail == NULL ? title
+                          : CS_SAID(words, CS_T_WAYS_WITH, {"text", title}, {"detail", detail});
+}
+
+/* ---- Tables ---- */
+
+static void tell_values(struct cs_document *document, const struct kinds *kinds, size_t n_designs)
 {
     const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_SIZE_FAILURE), CS_ALIGN_START, 4},
-        {cs_doc_fixed(document, CS_T_OF), CS_ALIGN_START, 6},
+        {cs_doc_fixed(document, CS_T_SIZE_FAILURE), CS_ALIGN_START, 5},
         {cs_doc_fixed(document, CS_T_ASSESS_EVERY), CS_ALIGN_START, 2},
-        {cs_doc_fixed(document, CS_T_ASSESS_REPAIR), CS_ALIGN_START, 4},
+        {cs_doc_fixed(document, CS_T_SIZE_REPAIR), CS_ALIGN_START, 4},
         {cs_doc_fixed(document, CS_T_SOURCE), CS_ALIGN_START, 0}};
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
-    for (const struct kind *it = kinds; it < kinds + count; it++) {
-        if (cs_has_rate(it->first)) {
-            cs_tell_cell(document, cs_doc_sentence(document, it->first->kind_title));
-            cs_tell_cell(document, cs_say_parts(document, it->parts, it->n_parts));
-            cs_tell_cell(document, cs_say_parameter(document, it->first->every));
-            cs_tell_cell(document, it->first->repair == NULL
-                                       ? repair_of(document, it)
-                                       : cs_say_parameter(document, it->first->repair));
-            cs_tell_cell(document, cs_say_origin(document, it->first, false));
-        }
+    for (const struct kind *it = kinds->list; it < kinds->list + kinds->count; it++) {
+        cs_tell_cell(document, say_kind(document, kinds, it, n_designs));
+        cs_tell_cell(document, cs_say_parameter(document, it->first->every));
+        cs_tell_cell(document, it->first->repair == NULL
+                                   ? cs_doc_fixed(document, CS_T_SIZE_BY_ITSELF)
+                                   : cs_say_parameter(document, it->first->repair));
+        cs_tell_origin(document, it->first, false);
     }
-    (void)cs_doc_drop_if_empty(document);
 }
 
-static const char *say_often(const struct cs_document *document, double strikes)
+/* By identifier, which whoever changes a value needs. */
+static void tell_sources(struct cs_document *document, const struct kinds *kinds)
 {
-    bool rare = strikes > 0 && strikes < 0.0095;
-    return rare ? CS_SAID(document, CS_T_SIZE_ONCE_IN,
-                          {"count", cs_say_count(document->arena, 1 / strikes)})
-                : CS_SAID(document, CS_T_SIZE_A_YEAR,
-                          {"count", cs_say_count(document->arena, strikes)});
-}
-
-static void tell_facts(struct cs_document *document, const struct kind *kinds, size_t count)
-{
+    cs_doc_gap(document);
     cs_doc_facts(document);
-    for (size_t i = 0; i < count; i++) {
-        const struct cs_sizing_process *process = kinds[i].first;
-        const struct cs_hole holes[] = {{"of", names_of(&kinds[i])},
-                                        {"often", say_often(document, kinds[i].strikes)},
-                                        {"every", process->every},
-                                        {"repair", process->repair},
-                                        {"source", cs_say_origin(document, process, true)}};
-        if (cs_has_rate(kinds[i].first)) {
-            const char *numbers = cs_filled(document->arena, document->cover->language,
-                                            process->repair == NULL ? CS_T_SIZE_FAILS_BRIEFLY
-                                                                    : CS_T_SIZE_FAILS,
-                                            holes, CS_LEN(holes));
-            cs_doc_add(document, title_of(document, &kinds[i]), CS_INK_FAINT, 0);
-            cs_tell_cell(document, kinds[i].of.length == 0 ? numbers
-                                                           : CS_SAID(document, CS_T_SIZE_FAILS_OF,
-                                                                     {"of", names_of(&kinds[i])},
-                                                                     {"numbers", numbers}));
+    for (const struct kind *it = kinds->list; it < kinds->list + kinds->count; it++) {
+        const struct kind *same = kinds->list;
+        while (strcmp(same->name, it->name) != 0 ||
+               !cs_same_text(same->first->source, it->first->source)) {
+            same++;
+        }
+        if (same == it) {
+            cs_doc_add(document, it->name, CS_INK_FAINT, 0);
+            cs_tell_origin(document, it->first, true);
         }
     }
-    (void)cs_doc_drop_if_empty(document);
 }
 
-static void tell_reaction(struct cs_document *document, const struct cs_sizing *sizing,
-                          bool is_plain)
+/* What is assumed of takeovers and operators, if that is the same in all designs. */
+static void tell_people(struct cs_document *document, struct cs_rated_designs designs, bool sources)
 {
-    bool never = strcmp(sizing->reaction, "never") == 0;
-    const char *origin = cs_say_provenance(document, sizing->reaction_provenance,
-                                           is_plain ? NULL : sizing->reaction_source);
-    cs_doc_text(document, CS_INK_PLAIN,
-                never ? CS_SAID(document, CS_T_SIZE_NO_OPERATOR, {"source", origin})
-                      : CS_SAID(document, CS_T_SIZE_OPERATOR,
-                                {"span", is_plain ? cs_say_parameter(document, sizing->reaction)
-                                                  : sizing->reaction},
-                                {"source", origin}));
+    const struct cs_sizing *first = designs.list[0];
+    bool same = first->reaction != NULL;
+    for (size_t d = 1; d < designs.count; d++) {
+        same = same && cs_same_text(designs.list[d]->reaction, first->reaction) &&
+               designs.list[d]->takeover_failure == first->takeover_failure;
+    }
+    if (!same) {
+        return;
+    }
+    const char *failed = cs_arena_printf(document->arena, "%g %%", 100 * first->takeover_failure);
+    cs_doc_text(
+        document, CS_INK_PLAIN,
+        cs_join(document,
+                CS_SAID(document,
+                        first->takeover_failure > 0 ? CS_T_SIZE_TAKEOVERS_FAIL
+                                                    : CS_T_SIZE_TAKEOVERS_WORK,
+                        {"share", failed}),
+                " ",
+                CS_SAID(document,
+                        strcmp(first->reaction, "never") == 0 ? CS_T_SIZE_NO_OPERATOR
+                                                              : CS_T_SIZE_OPERATOR,
+                        {"span", cs_say_parameter(document, first->reaction)},
+                        {"source", say_provenance(document, first->reaction_provenance,
+                                                  sources ? first->reaction_source : NULL)})));
 }
 
-static void tell_all(struct cs_document *document, const struct cs_sizing *sizing,
-                     const struct cs_sizing_wish *wish)
+void cs_tell_failures(struct cs_document *document, struct cs_rated_designs designs, bool is_brief)
 {
-    size_t count = 0;
-    struct kind *kinds = find_kinds(document->arena, sizing, &count);
-    if (count == 0) {
+    const struct kinds kinds = find_kinds(document, designs);
+    if (kinds.count == 0) {
         cs_doc_text(document, CS_INK_DOUBT, cs_doc_fixed(document, CS_T_SIZE_PROCESSES_NONE));
-    } else if (cs_is_for_customer(wish)) {
-        tell_plainly(document, kinds, count);
-    } else {
-        tell_facts(document, kinds, count);
+        return;
     }
-    for (size_t i = 0; i < count; i++) {
-        cs_text_free(&kinds[i].of);
-    }
-}
-
-void cs_tell_processes(struct cs_document *document, const struct cs_sizing *sizing,
-                       const struct cs_sizing_wish *wish)
-{
-    cs_doc_section(document, "failures", CS_T_SIZE_PROCESSES);
-    tell_all(document, sizing, wish);
-    if (sizing->reaction != NULL) {
-        cs_doc_text(document, CS_INK_PLAIN, cs_say_takeover_failure(document, sizing));
-        tell_reaction(document, sizing, cs_is_for_customer(wish));
+    tell_values(document, &kinds, designs.count);
+    tell_people(document, designs, !is_brief);
+    if (!is_brief) {
+        tell_sources(document, &kinds);
     }
 }
 
-void cs_tell_more_processes(struct cs_document *document, const struct cs_sizing *sizing,
-                            const struct cs_sizing_wish *wish, const char *whose)
+void cs_tell_failure_sections(struct cs_document *document, struct cs_rated_designs designs,
+                              const struct cs_sizing_wish *wish)
 {
-    cs_doc_heading(document, whose);
-    tell_all(document, sizing, wish);
+    cs_summary_section(document, "failures", cs_doc_fixed(document, CS_T_SIZE_PROCESSES),
+                       cs_doc_fixed(document, CS_T_ASSESS_ASSUMPTIONS_ARE));
+    cs_tell_failures(document, designs, cs_is_for_customer(wish));
+    cs_tell_left_out(document, designs.list, designs.count, cs_is_for_customer(wish));
 }

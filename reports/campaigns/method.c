@@ -64,9 +64,7 @@ static void tell_guesses(struct cs_document *document, const struct cs_sizing *s
         double width = guess->high_us - guess->low_us;
         if (all || width * CS_SIZING_HARDLY >= first->downtime_us.value) {
             cs_tell_cell(document, cs_say_guess(document, guess));
-            cs_tell_cell(document, cs_is_for_customer(wish)
-                                       ? cs_say_parameter(document, guess->value)
-                                       : guess->value);
+            cs_tell_cell(document, cs_say_parameter(document, guess->value));
             cs_doc_add(document, cs_join(document, guess->provenance, ", ", guess->evidence),
                        cs_sizing_is_assumed(guess->provenance) ? CS_INK_DOUBT : CS_INK_PLAIN, 0);
             cs_tell_cell(document, cs_say_range(document, guess->low_us, guess->high_us));
@@ -88,7 +86,7 @@ static void tell_influences(struct cs_document *document, const struct cs_sizing
         {cs_doc_fixed(document, CS_T_SIZE_NUMBERS_ARE), CS_ALIGN_START, 0}};
     int64_t unit = cs_unit_for(largest_influence(sizing), ROUGHLY);
     tell_guesses(document, sizing, wish);
-    if (cs_is_for_customer(wish) && sizing->n_guesses > 0) {
+    if (!all && sizing->n_guesses > 0) {
         return;
     }
     cs_doc_text(document, CS_INK_PLAIN,
@@ -117,8 +115,8 @@ void cs_tell_influences(struct cs_document *document, const struct cs_sizing *si
     tell_influences(document, sizing, wish);
     for (size_t i = 0; i < sizing->n_services; i++) {
         const struct cs_sizing_service *service = &sizing->services[i];
-        if (i != sizing->headline && service->sensitivity.n_influences > 0 && service->seen > 0 &&
-            cs_is_subject(sizing, service)) {
+        if (service->sensitivity.n_influences > 0 && service->seen > 0 &&
+            cs_has_own_tables(sizing, service)) {
             struct cs_sizing_wish own = *wish;
             own.pictured = cs_result_led_by(document->arena, wish->pictured, service->subject);
             tell_influences(document, cs_sizing_led_by(document->arena, sizing, service->subject),
@@ -238,6 +236,84 @@ void cs_tell_worst(struct cs_document *document, const struct cs_sizing *sizing,
 
 /* ---- Method ---- */
 
+static const char *say_years(const struct cs_document *document, const struct cs_sizing *sizing)
+{
+    const char *years = cs_say_count(document->arena, sizing->years);
+    const char *each = cs_say_length(document->arena, document->cover->language,
+                                     (double)sizing->replication_us);
+    return sizing->replications == 1
+               ? CS_SAID(document, CS_T_SIZE_SIMULATED_ONE, {"years", years})
+               : CS_SAID(document, CS_T_SIZE_SIMULATED_YEARS, {"years", years},
+                         {"count", cs_say_whole(document->arena, sizing->replications)},
+                         {"span", each});
+}
+
+/* --precision may end each after years of its own. */
+static const char *say_simulated(const struct cs_document *document,
+                                 const struct cs_sizing *const *sizings, size_t count)
+{
+    const struct cs_sizing *least = sizings[0];
+    const struct cs_sizing *most = sizings[0];
+    for (size_t i = 1; i < count; i++) {
+        least = sizings[i]->years < least->years ? sizings[i] : least;
+        most = sizings[i]->years > most->years ? sizings[i] : most;
+    }
+    if (count == 1) {
+        return say_years(document, least);
+    }
+    const char *number = cs_say_whole(document->arena, count);
+    return least->replications == most->replications
+               ? CS_SAID(document, CS_T_SIZE_SIMULATED_EACH, {"count", number},
+                         {"simulated", say_years(document, least)})
+               : CS_SAID(document, CS_T_SIZE_SIMULATED_FROM_TO, {"count", number},
+                         {"low", say_years(document, least)}, {"high", say_years(document, most)});
+}
+
+/* The reason is told of one campaign alone: it has its number of outages. */
+static const char *say_method(const struct cs_document *document,
+                              const struct cs_sizing *const *sizings, size_t count)
+{
+    const struct cs_sizing *first = sizings[0];
+    const char *method = first->method == NULL ? "" : first->method;
+    const char *other = NULL;
+    size_t others = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (!cs_same_text(sizings[i]->method, first->method)) {
+            other = sizings[i]->method;
+            others++;
+        }
+    }
+    if (count == 1 && first->reason != NULL) {
+        return CS_SAID(document, CS_T_SIZE_ESTIMATOR_WHY, {"method", method},
+                       {"reason", first->reason});
+    }
+    return other == NULL
+               ? method
+               : CS_SAID(document, CS_T_SIZE_ESTIMATORS, {"first", method},
+                         {"count", cs_say_whole(document->arena, count - others)},
+                         {"second", other}, {"others", cs_say_whole(document->arena, others)});
+}
+
+static void tell_notes(struct cs_document *document, const struct cs_sizing *const *sizings,
+                       size_t count)
+{
+    cs_doc_section(document, "notes", CS_T_TO_KNOW);
+    cs_doc_list(document);
+    for (size_t d = 0; d < count; d++) {
+        for (size_t i = 0; i < sizings[d]->n_notes; i++) {
+            size_t first = 0;
+            while (!cs_is_one_of(sizings[d]->notes[i], sizings[first]->notes,
+                                 sizings[first]->n_notes)) {
+                first++;
+            }
+            if (first == d) {
+                cs_tell_cell(document, sizings[d]->notes[i]);
+            }
+        }
+    }
+    cs_doc_drop_titled_if_empty(document);
+}
+
 void cs_tell_method(struct cs_document *document, const struct cs_sizing *const *sizings,
                     size_t count, const struct cs_sizing_wish *wish)
 {
@@ -249,6 +325,7 @@ void cs_tell_method(struct cs_document *document, const struct cs_sizing *const 
         events += sizings[i]->events;
         one_design = one_design && strcmp(sizings[i]->title, sizing->title) == 0;
     }
+    tell_notes(document, sizings, count);
     cs_doc_section(document, "method", CS_T_SIZE_METHOD);
     if (cs_is_for_customer(wish)) {
         cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_SIZE_METHOD_IS));
@@ -259,14 +336,14 @@ void cs_tell_method(struct cs_document *document, const struct cs_sizing *const 
         cs_doc_fact(document, CS_T_SIZE_SCENARIO, sizing->title);
         cs_doc_fact(document, CS_T_SIZE_DESIGN, sizing->design);
     }
-    cs_doc_fact(document, CS_T_SIZE_SIMULATED, cs_say_simulated(document, sizings, count));
+    cs_doc_fact(document, CS_T_SIZE_SIMULATED, say_simulated(document, sizings, count));
     if (sizing->warm_up_us > 0) {
         cs_doc_fact(document, CS_T_SIZE_WARM_UP,
                     CS_SAID(document, CS_T_SIZE_WARM_UP_IS,
                             {"span", cs_say_length(arena, document->cover->language,
                                                    (double)sizing->warm_up_us)}));
     }
-    cs_doc_fact(document, CS_T_SIZE_ESTIMATOR, cs_say_method(document, sizings, count));
+    cs_doc_fact(document, CS_T_SIZE_ESTIMATOR, say_method(document, sizings, count));
     if (sizing->replications > 1) {
         cs_doc_fact(
             document, CS_T_SIZE_CONFIDENCE,
@@ -275,21 +352,6 @@ void cs_tell_method(struct cs_document *document, const struct cs_sizing *const 
     cs_doc_fact(document, CS_T_SEED,
                 cs_arena_printf(arena, "%llu", (unsigned long long)sizing->seed));
     cs_doc_fact(document, CS_T_SIZE_EVENTS, cs_say_whole(arena, events));
-}
-
-void cs_tell_notes(struct cs_document *document, const struct cs_sizing *sizing)
-{
-    if (sizing->n_notes > 0 || sizing->version != NULL) {
-        cs_doc_section(document, "notes", CS_T_TO_KNOW);
-        cs_doc_list(document);
-        if (sizing->version != NULL) {
-            cs_tell_cell(document,
-                         CS_SAID(document, CS_T_SIZE_FOREIGN, {"version", sizing->version}));
-        }
-        for (size_t i = 0; i < sizing->n_notes; i++) {
-            cs_tell_cell(document, sizing->notes[i]);
-        }
-    }
 }
 
 static bool is_said(const struct cs_sizing *const *sizings, size_t index)

@@ -143,7 +143,10 @@ const char *cs_say_standing(const struct cs_document *document,
         return cs_doc_fixed(document, CS_T_FRONT_IS_MET_IF);
     case CS_STANDING_UNDECIDED:
         return cs_doc_fixed(document,
-                            cs_is_untested(judged, kind) ? CS_T_SIZE_UNTESTED : CS_T_FRONT_IS_OPEN);
+                            !cs_is_untested(judged, kind) ? CS_T_FRONT_IS_OPEN
+                            : kind == CS_SIZING_DATA_LOSS && judged->target.are_backups_unknown
+                                ? CS_T_SIZE_UNTESTED_WHY_BACKUPS
+                                : CS_T_SIZE_UNTESTED);
     case CS_STANDING_MISSED:
         return judged == service
                    ? say_missed(document, service, kind)

@@ -97,16 +97,12 @@ static void add_step(struct cs_document *document, const struct cs_sizing_sweep 
     if (service == NULL) {
         return;
     }
-    struct cs_said span = cs_say_spans(document->arena, &service->downtime_us);
     cs_doc_add(document, step->values[0], CS_INK_BOLD, 0);
     if (sweep->paths[1] != NULL) {
         cs_doc_add(document, step->values[1], CS_INK_BOLD, 0);
     }
     cs_tell_available(document, service);
-    cs_tell_cell(document, service->seen == 0 ? "" /* its bound stands there */
-                           : span.low == NULL ? "?"
-                                              : CS_SAID(document, CS_T_SIZE_BETWEEN,
-                                                        {"low", span.low}, {"high", span.high}));
+    cs_tell_cell(document, cs_say_interval(document, service));
     if (first) {
         cs_doc_add(document, say_more(document, sweep, step),
                    cs_sweep_is_as_good(sweep, (size_t)(step - sweep->steps)) ? CS_INK_PLAIN
@@ -228,11 +224,9 @@ struct cs_document *cs_tell_sweep(struct cs_arena *arena, const struct cs_sizing
             tell_curve(document, sweep, service->subject, false);
         }
     }
-    const struct cs_sizing *whole = cs_sizing_whole(arena, sizings, sweep->n_steps);
-    cs_tell_processes(document, whole, wish);
-    cs_tell_left_out(document, sizings, sweep->n_steps, cs_is_for_customer(wish));
+    cs_tell_failure_sections(document, (struct cs_rated_designs){sizings, sweep->n_steps, NULL},
+                             wish);
     cs_tell_method(document, sizings, sweep->n_steps, wish);
-    cs_tell_notes(document, whole);
     cs_tell_commands(document, sizings, sweep->n_steps);
     return document;
 }

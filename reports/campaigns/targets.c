@@ -1,7 +1,5 @@
 /* Targets for the availability of services: met or missed, and what that rests on. */
 #include <math.h>
-#include <stdlib.h>
-#include <string.h>
 
 #include "reports/campaigns/summary/parts.h"
 
@@ -22,77 +20,30 @@ bool cs_sizing_has_one_limit(const struct cs_sizing_target *target)
     return target->longest_us > 0;
 }
 
-/* What the simulation found for a target. */
-static const char *say_found(const struct cs_document *document,
-                             const struct cs_sizing_service *service,
-                             enum cs_sizing_target_kind kind)
-{
-    if (kind == CS_SIZING_AVAILABILITY) {
-        const struct cs_said share = cs_say_shares(document->arena, &service->availability);
-        return share.low == NULL ? "?"
-               : service->seen == 0
-                   ? CS_SAID(
-                         document, CS_T_SIZE_AT_LEAST,
-                         {"share", cs_say_share_below(document->arena, service->availability.low)})
-                   : CS_SAID(document, CS_T_SIZE_MORE_BETWEEN, {"value", share.value},
-                             {"low", share.low}, {"high", share.high});
-    }
-    double yearly = cs_exceeded(service, kind);
-    if (cs_is_untested(service, kind)) {
-        return cs_doc_fixed(document,
-                            kind == CS_SIZING_DATA_LOSS && service->target.are_backups_unknown
-                                ? CS_T_SIZE_UNTESTED_WHY_BACKUPS
-                                : CS_T_SIZE_UNTESTED_WHY);
-    }
-    return yearly > 0 ? CS_SAID(document, CS_T_SIZE_TARGET_EXCEEDED,
-                                {"often", cs_say_exceeded(document, service, kind)})
-                      : cs_doc_fixed(document, CS_T_SIZE_TARGET_KEPT);
-}
-
-/* `letter` is that of the design, or NULL. Returns whether a verdict is undecided or uncertain. */
-static bool add_rows(struct cs_document *document, const struct cs_sizing *sizing,
-                     const char *letter)
-{
-    bool open = false;
-    for (size_t i = 0; i < sizing->n_services * CS_SIZING_TARGET_KINDS; i++) {
-        const struct cs_sizing_service *service = &sizing->services[i / CS_SIZING_TARGET_KINDS];
-        enum cs_sizing_target_kind kind = (enum cs_sizing_target_kind)(i % CS_SIZING_TARGET_KINDS);
-        const struct cs_sizing_service *judged = cs_judged(service, kind);
-        enum cs_target_result result = cs_result_of_target(judged, kind);
-        if (result == CS_TARGET_NONE) {
-            continue;
-        }
-        open = open || (result == CS_TARGET_UNDECIDED && !cs_is_untested(judged, kind)) ||
-               result == CS_TARGET_UNCERTAIN;
-        cs_tell_cell(document,
-                     cs_join(document, letter, ": ", cs_sizing_name(document, service->subject)));
-        cs_tell_cell(document, cs_say_demand(document, service, kind));
-        cs_doc_add(document, cs_say_standing(document, service, kind),
-                   cs_standing_ink(cs_target_standing(service, kind)), 0);
-        cs_tell_cell(document, say_found(document, judged, kind));
-    }
-    return open;
-}
-
 void cs_tell_targets(struct cs_document *document, const struct cs_sizing *const *sizings,
                      size_t count)
 {
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 2},
         {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, 3},
-        {cs_doc_fixed(document, CS_T_FRONT_RESULT), CS_ALIGN_START, 3},
-        {cs_doc_fixed(document, CS_T_SIZE_TARGET_FOUND), CS_ALIGN_START, 3}};
-    bool open = false;
-    cs_doc_section(document, count == 1 ? "targets" : "all-targets", CS_T_TARGETS);
+        {cs_doc_fixed(document, CS_T_FRONT_RESULT), CS_ALIGN_START, 3}};
+    cs_doc_section(document, "all-targets", CS_T_TARGETS);
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
-    for (size_t i = 0; i < count; i++) {
-        open |= add_rows(document, sizings[i],
-                         count == 1 ? NULL : cs_design_letter(document->arena, i));
+    for (size_t d = 0; d < count; d++) {
+        const char *letter = count == 1 ? NULL : cs_design_letter(document->arena, d);
+        for (size_t i = 0; i < sizings[d]->n_services * CS_SIZING_TARGET_KINDS; i++) {
+            const struct cs_sizing_service *it = &sizings[d]->services[i / CS_SIZING_TARGET_KINDS];
+            const enum cs_sizing_target_kind kind = i % CS_SIZING_TARGET_KINDS;
+            if (cs_target_standing(it, kind) != CS_STANDING_NONE) {
+                cs_tell_cell(document, cs_join(document, letter, ": ",
+                                               cs_service_label(document, it->subject)));
+                cs_tell_cell(document, cs_say_demand(document, it, kind));
+                cs_doc_add(document, cs_say_standing(document, it, kind),
+                           cs_standing_ink(cs_target_standing(it, kind)), 0);
+            }
+        }
     }
     cs_doc_drop_titled_if_empty(document);
-    if (open) {
-        cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_SIZE_TARGETS_ARE));
-    }
 }
 
 /* ---- Of the values of a setting ---- */

@@ -81,14 +81,8 @@ const struct cs_sizing_service *cs_sizing_headline(const struct cs_sizing *sizin
 
 bool cs_sizing_is_assumed(const char *provenance);
 
-/* "assumed: one server in ten breaks down in a year" */
-const char *cs_say_provenance(const struct cs_document *document, const char *provenance,
-                              const char *source);
-
 /* Where a failure's numbers are from: how often it happens and how long it lasts, apart when that
- * is not the same. The next cell, in the ink of doubt if one of them is assumed. */
-const char *cs_say_origin(const struct cs_document *document,
-                          const struct cs_sizing_process *process, bool sources);
+ * is not the same, as the next cell. */
 void cs_tell_origin(struct cs_document *document, const struct cs_sizing_process *process,
                     bool sources);
 
@@ -135,6 +129,10 @@ bool cs_sizing_differs(const struct cs_sizing_comparison *comparison,
 int64_t cs_change_unit(const struct cs_estimate *change);
 size_t cs_sizing_first_difference(const struct cs_sizing_comparison *comparison);
 
+/* The confidence interval of its downtime, as a cell. */
+const char *cs_say_interval(const struct cs_document *document,
+                            const struct cs_sizing_service *service);
+
 /* "95 %" */
 const char *cs_say_level(const struct cs_document *document, const struct cs_sizing *sizing);
 
@@ -156,15 +154,9 @@ bool cs_tell_check(struct cs_document *document, const struct cs_sizing *sizing,
 void cs_tell_errors(struct cs_document *document, const struct cs_sizing *const *sizings,
                     size_t index, const char *whose);
 
-/* What was computed of a service, if anything was. */
-void cs_tell_computed(struct cs_document *document, const struct cs_sizing_service *service);
-
 /* The cells of how available a service is: works, out a year, outages a year. Where none was seen,
  * those are bounds. */
 void cs_tell_available(struct cs_document *document, const struct cs_sizing_service *service);
-
-/* The same without the last one. */
-void cs_tell_downtime(struct cs_document *document, const struct cs_sizing_service *service);
 
 /* ---- Targets (reports/campaigns/targets.c) ---- */
 
@@ -215,40 +207,39 @@ const struct cs_budget *cs_budget_make(const struct cs_document *document,
 /* How many of the first influences are worth a row: not those below a thousandth of the largest. */
 size_t cs_count_influences(const struct cs_sizing *sizing, size_t most);
 
+/* Whether the appendix has tables of its own for the service: it is a subject, and no other with
+ * the same figures has them. */
+bool cs_has_own_tables(const struct cs_sizing *sizing, const struct cs_sizing_service *service);
+
 /* Sections of a campaign. */
 void cs_tell_services(struct cs_document *document, const struct cs_sizing *sizing,
                       const struct cs_sizing_wish *wish);
-void cs_tell_spread(struct cs_document *document, const struct cs_sizing *sizing);
 void cs_tell_budget(struct cs_document *document, const struct cs_sizing *sizing,
                     const struct cs_sizing_wish *wish);
 void cs_tell_influences(struct cs_document *document, const struct cs_sizing *sizing,
                         const struct cs_sizing_wish *wish);
 void cs_tell_rates(struct cs_document *document, const struct cs_sizing *sizing);
-void cs_tell_processes(struct cs_document *document, const struct cs_sizing *sizing,
-                       const struct cs_sizing_wish *wish);
-/* More of them below a line that says whose they are. */
-void cs_tell_more_processes(struct cs_document *document, const struct cs_sizing *sizing,
-                            const struct cs_sizing_wish *wish, const char *whose);
+
+struct cs_rated_designs {
+    const struct cs_sizing *const *list;
+    size_t count;
+    const char *const *labels; /* for failures that only some have; NULL: those aren't marked */
+};
+
+/* The table of failure rates, the most important first; unless `is_brief`, also their sources. */
+void cs_tell_failures(struct cs_document *document, struct cs_rated_designs designs, bool is_brief);
+/* A section with that, and one with what is left out. */
+void cs_tell_failure_sections(struct cs_document *document, struct cs_rated_designs designs,
+                              const struct cs_sizing_wish *wish);
 /* The failures that any of the results doesn't include; nothing if there are none. `is_brief`
  * leaves out their parts. */
 void cs_tell_left_out(struct cs_document *document, const struct cs_sizing *const *sizings,
                       size_t count, bool is_brief);
 void cs_tell_worst(struct cs_document *document, const struct cs_sizing *sizing,
                    const struct cs_sizing_wish *wish);
+/* The method, and the notes of all of them. */
 void cs_tell_method(struct cs_document *document, const struct cs_sizing *const *sizings,
                     size_t count, const struct cs_sizing_wish *wish);
-void cs_tell_notes(struct cs_document *document, const struct cs_sizing *sizing);
-
-/* The failures and the notes of all of them, each once: a failure at other times is another one.
- * The rest is empty. */
-struct cs_sizing *cs_sizing_whole(struct cs_arena *arena, const struct cs_sizing *const *sizings,
-                                  size_t count);
-
-/* How long they simulated, and by which method. */
-const char *cs_say_simulated(const struct cs_document *document,
-                             const struct cs_sizing *const *sizings, size_t count);
-const char *cs_say_method(const struct cs_document *document,
-                          const struct cs_sizing *const *sizings, size_t count);
 
 /* The commands that repeat them, the same one once. */
 void cs_tell_commands(struct cs_document *document, const struct cs_sizing *const *sizings,

@@ -22,12 +22,12 @@ void cs_doc_advice_option(struct cs_document *document, const struct cs_advice *
 }
 
 void cs_doc_advice_list(struct cs_document *document, const struct cs_advice_list *list,
-                        enum cs_fixed_text method)
+                        enum cs_fixed_text title, enum cs_fixed_text method)
 {
     if (list == NULL || list->count == 0) {
         return;
     }
-    cs_doc_section(document, "recommendations", CS_T_ADVICE);
+    cs_doc_section(document, "recommendations", title);
     cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, method));
     for (size_t i = 0; i < list->count; i++) {
         const struct cs_advice *advice = &list->list[i];
@@ -37,11 +37,6 @@ void cs_doc_advice_list(struct cs_document *document, const struct cs_advice_lis
         cs_doc_fact(document, CS_T_ADVICE_DRAWBACK, cs_advice_drawbacks(document->arena, advice));
         cs_doc_advice_option(document, advice);
     }
-}
-
-void cs_doc_advice_section(struct cs_document *document)
-{
-    cs_doc_advice_list(document, document->report->advice, CS_T_ADVICE_METHOD);
 }
 
 bool cs_has_side_effects(const struct cs_document *words, const struct cs_advice *advice)

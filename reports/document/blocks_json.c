@@ -68,7 +68,8 @@ void cs_document_json(struct cs_text *out, const struct cs_document *document)
         if (block->kind == CS_BLOCK_TABLE) {
             cs_json_begin(out, NULL, "{");
             cs_json_text(out, "kind", "table");
-            put_table(out, block);
+            const struct cs_block table = cs_table_as_text(document->arena, block);
+            put_table(out, &table);
             cs_text_puts(out, "}");
         } else if (is_heading || (block->kind == CS_BLOCK_TEXT && block->words->text[0] != '\0')) {
             put_line(out, is_heading ? "heading" : "text", block->words);

@@ -109,6 +109,12 @@ void cs_doc_text(struct cs_document *document, enum cs_ink ink, const char *text
     add_text(document, CS_BLOCK_TEXT, ink, text);
 }
 
+void cs_doc_legend(struct cs_document *document, const char *text)
+{
+    add_text(document, CS_BLOCK_TEXT, CS_INK_FAINT, text);
+    document->blocks[document->count - 1].is_legend = true;
+}
+
 void cs_doc_gap(struct cs_document *document)
 {
     add_text(document, CS_BLOCK_TEXT, CS_INK_PLAIN, "");
@@ -217,6 +223,29 @@ void cs_doc_table(struct cs_document *document, const char *caption,
     for (size_t i = 0; i < count; i++) {
         block->columns[i] = columns[i];
     }
+}
+
+struct cs_block cs_table_as_text(struct cs_arena *arena, const struct cs_block *table)
+{
+    struct cs_block text = *table;
+    bool *has_text = CS_NEW_ARRAY(arena, bool, table->n_columns);
+    text.columns = CS_NEW_ARRAY(arena, struct cs_column, table->n_columns);
+    text.words = CS_NEW_ARRAY(arena, struct cs_words, table->n_words + 1);
+    text.n_columns = text.n_words = 0;
+    for (size_t i = 0; i < table->n_words; i++) {
+        const struct cs_words *cell = &table->words[i];
+        has_text[i % table->n_columns] |= cell->text[0] != '\0' || cell->gauge == NULL;
+    }
+    for (size_t i = 0; i < table->n_columns; i++) {
+        has_text[i] |= table->n_words == 0 || table->columns[i].title[0] != '\0';
+        text.columns[text.n_columns] = table->columns[i];
+        text.n_columns += has_text[i];
+    }
+    for (size_t i = 0; i < table->n_words; i++) {
+        text.words[text.n_words] = table->words[i];
+        text.n_words += has_text[i % table->n_columns];
+    }
+    return text;
 }
 
 void cs_doc_facts(struct cs_document *document)
@@ -373,7 +402,8 @@ static void add_appendix(struct cs_document *document)
     }
     add_as(document, cs_doc_design_section, CS_T_APPENDIX_DESIGN);
     cs_doc_events_section(document);
-    add_as(document, cs_doc_advice_section, CS_T_APPENDIX_ADVICE);
+    cs_doc_advice_list(document, document->report->advice, CS_T_APPENDIX_ADVICE,
+                       CS_T_ADVICE_METHOD);
     cs_doc_terms_section(document);
 }
 

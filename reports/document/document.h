@@ -164,6 +164,7 @@ typedef void cs_block_draw(struct cs_arena *arena, const void *picture, bool sta
 struct cs_block {
     enum cs_block_kind kind;
     enum cs_depth depth; /* of a table with a caption; CS_DEPTH_ALL else */
+    bool is_legend;      /* a paragraph about gauges, which formats without pictures leave out */
     enum cs_picture picture;
     unsigned share;             /* of the first of two columns, percent */
     const char *id;             /* of a section; NULL else */
@@ -264,6 +265,7 @@ void cs_doc_section_named(struct cs_document *document, const char *id, const ch
 void cs_doc_heading(struct cs_document *document, const char *text);
 void cs_doc_answer(struct cs_document *document, enum cs_ink ink, const char *text);
 void cs_doc_text(struct cs_document *document, enum cs_ink ink, const char *text);
+void cs_doc_legend(struct cs_document *document, const char *text);
 /* An empty line on a terminal. Other formats put space between all blocks. */
 void cs_doc_gap(struct cs_document *document);
 void cs_doc_command(struct cs_document *document, const char *text);
@@ -274,6 +276,9 @@ void cs_doc_list(struct cs_document *document);
 void cs_doc_table(struct cs_document *document, const char *caption,
                   const struct cs_column *columns, size_t count);
 void cs_doc_facts(struct cs_document *document);
+
+/* A copy without the columns that have neither title nor text, but only gauges. */
+struct cs_block cs_table_as_text(struct cs_arena *arena, const struct cs_block *table);
 
 /* The table that was begun last is not for everybody. */
 void cs_doc_set_depth(struct cs_document *document, enum cs_depth depth);
@@ -314,9 +319,9 @@ void cs_doc_comparison(struct cs_document *document);
 /* The sections, in their order. */
 /* What was done, what came of it, and how much of that is chance. */
 void cs_doc_test_section(struct cs_document *document);
-void cs_doc_advice_section(struct cs_document *document); /* nothing without recommendations */
+/* Nothing without recommendations. */
 void cs_doc_advice_list(struct cs_document *document, const struct cs_advice_list *list,
-                        enum cs_fixed_text method); /* the same of other recommendations */
+                        enum cs_fixed_text title, enum cs_fixed_text method);
 void cs_doc_outages_section(struct cs_document *document);
 void cs_doc_timeline_section(struct cs_document *document);
 void cs_doc_phases_section(struct cs_document *document);
@@ -350,10 +355,6 @@ struct cs_score cs_doc_score(const struct cs_judgement *judgement, enum cs_verdi
 /* Adds to a list each expectation and rule that failed, and each action without effect. */
 void cs_doc_add_failures(struct cs_document *document);
 
-/* What took most of its longest outage: "Start, 1 min 18 s: Management Server on Cluster2"; NULL:
- * no part took more than half of it, or it lasts. */
-const char *cs_doc_most_of(const struct cs_report *report, const struct cs_served *served);
-
 /* The verdict on a whole run, in a sentence that begins with a small letter; the same in every
  * format and on a terminal. */
 struct cs_answer {
@@ -386,21 +387,12 @@ void cs_doc_clock(cs_time at, struct cs_text *out);
  * did. */
 const char *cs_doc_worked_on(const struct cs_report *report);
 
-/* The table of outages that belongs to the answer. */
-void cs_doc_first_outages(struct cs_document *document);
-
-/* How much of the answer is chance: belongs to it; nothing when nobody asked. */
+/* Whether repetitions had other outcomes, with the commands that show them. */
 void cs_doc_spread(struct cs_document *document);
 
 /* "Different outcome in 18 of 100 runs: ...": how often this end came, and what it was. */
 const char *cs_doc_spread_other(const struct cs_document *document,
                                 const struct cs_spread_end *end);
-
-/* Whether the repetitions had other outcomes, and which. The report must have repetitions. */
-void cs_doc_spread_ends(struct cs_document *document);
-
-/* The commands that repeat runs of which something else came. */
-void cs_doc_spread_commands(struct cs_document *document);
 
 /* The longest outage of what was out. */
 const struct cs_outage *cs_doc_longest(const struct cs_served *served);

@@ -2,7 +2,6 @@
 #include <string.h>
 
 #include "reports/document/clock.h"
-#include "reports/document/spread.h"
 #include "reports/document/summary.h"
 
 /* In a row. Specialists have the trace for the others. */
@@ -33,7 +32,6 @@ struct shape {
     bool several; /* something was out more than once */
     bool alike;   /* one cause is behind all of it */
     bool single;  /* and it happened once */
-    bool ranged;  /* with the typical range of each */
     const struct cs_record *root;
     const struct cs_outage *first; /* that it led to */
 };
@@ -215,12 +213,6 @@ static void add_served(struct cs_document *document, const struct shape *shape,
                : below ? CS_INK_PLAIN
                        : CS_INK_BOLD,
                0);
-    if (shape->ranged) {
-        const struct cs_spread_service *spread = cs_spread_find(document->report->spread,
-                                                                served->told->id);
-        cs_doc_add(document, spread == NULL ? "" : cs_doc_range(document->report, spread),
-                   CS_INK_PLAIN, 0);
-    }
     if (shape->several) {
         cs_doc_add(document, cs_doc_number(document, served->n_outages), CS_INK_PLAIN, 0);
         text.length = 0;
@@ -287,7 +279,7 @@ static struct shape shape_of(const struct cs_report *report, const enum cs_serve
 static void begin_table(struct cs_document *document, enum cs_fixed_text title,
                         const struct shape *shape)
 {
-    enum { MOST = 6 };
+    enum { MOST = 5 };
     struct cs_column columns[MOST];
     size_t count = 0;
     /* A time needs less room than a time and a cause; two outages with causes fit on a line. */
@@ -297,15 +289,6 @@ static void begin_table(struct cs_document *document, enum cs_fixed_text title,
                                           shape->alike && !shape->several ? 5 : names};
     columns[count++] = (struct cs_column){
         cs_doc_fixed(document, shape->several ? CS_T_OUT_IN_ALL : CS_T_OUT_FOR), CS_ALIGN_END, 0};
-    if (shape->ranged) {
-        const struct cs_spread *spread = document->report->spread;
-        const char *range = cs_spread_tail(spread) > 0
-                                ? cs_doc_fixed(document, CS_T_FIRST_RANGE)
-                                : CS_FILLED(document->arena, document->cover->language,
-                                            CS_T_LEAD_RANGE_ALL,
-                                            {"count", cs_doc_number(document, spread->count)});
-        columns[count++] = (struct cs_column){range, CS_ALIGN_START, 0};
-    }
     if (shape->several) {
         columns[count++] = (struct cs_column){cs_doc_fixed(document, CS_T_OUTAGES), CS_ALIGN_END,
                                               0};
@@ -336,11 +319,10 @@ static void begin_table(struct cs_document *document, enum cs_fixed_text title,
 /* A table of those of the given kinds that were out: services below their role, the cluster's own
  * group last. */
 static bool table_of(struct cs_document *document, enum cs_fixed_text title,
-                     const enum cs_served_kind *kinds, size_t n_kinds, bool ranged)
+                     const enum cs_served_kind *kinds, size_t n_kinds)
 {
     const struct cs_outages *outages = document->report->outages;
     struct shape shape = shape_of(document->report, kinds, n_kinds);
-    shape.ranged = ranged && document->report->spread != NULL;
     begin_table(document, title, &shape);
     for (int own = 0; own <= 1; own++) {
         const char *role = NULL;
@@ -376,23 +358,6 @@ bool cs_doc_has_people(const struct cs_report *report)
         }
     }
     return false;
-}
-
-void cs_doc_first_outages(struct cs_document *document)
-{
-    const struct cs_outages *outages = document->report->outages;
-    bool any = false;
-    for (size_t i = 0; i < outages->count; i++) {
-        any = any || outages->served[i].n_outages > 0;
-    }
-    if (cs_doc_has_people(document->report)) {
-        (void)table_of(document, CS_T_WHO_WENT_WITHOUT, of_people, CS_LEN(of_people), true);
-    } else {
-        (void)table_of(document, CS_T_IN_THE_CLUSTER, of_cluster, CS_LEN(of_cluster), true);
-    }
-    if (!any && !cs_summary_has_harm(cs_summary_make(document->report))) {
-        cs_doc_text(document, CS_INK_GOOD, cs_doc_fixed(document, CS_T_NOBODY_OUT));
-    }
 }
 
 /* Whether a recording server only waited for the Management Server, the one thing that it needs. */
@@ -467,27 +432,25 @@ static void say_what_was_not_seen(struct cs_document *document)
 
 void cs_doc_outages_section(struct cs_document *document)
 {
-    const struct {
+    static const struct {
         enum cs_fixed_text title;
         const enum cs_served_kind *kinds;
         size_t n_kinds;
-        bool is_due;
-    } tables[] = {{CS_T_IN_THE_CLUSTER, of_cluster, CS_LEN(of_cluster),
-                   cs_doc_has_people(document->report)}, /* else it is in the answer */
-                  {CS_T_DATABASES, of_databases, CS_LEN(of_databases), true},
-                  {CS_T_COMPONENTS, of_components, CS_LEN(of_components), true}};
+    } tables[] = {{CS_T_WHO_WENT_WITHOUT, of_people, CS_LEN(of_people)},
+                  {CS_T_IN_THE_CLUSTER, of_cluster, CS_LEN(of_cluster)},
+                  {CS_T_DATABASES, of_databases, CS_LEN(of_databases)},
+                  {CS_T_COMPONENTS, of_components, CS_LEN(of_components)}};
     size_t before = document->count;
     bool any = false;
     cs_doc_section(document, "outages", CS_T_MORE_OUTAGES);
     for (size_t i = 0; i < CS_LEN(tables); i++) {
-        if (tables[i].is_due &&
-            table_of(document, tables[i].title, tables[i].kinds, tables[i].n_kinds, false)) {
+        if (table_of(document, tables[i].title, tables[i].kinds, tables[i].n_kinds)) {
             if (any) { /* the first shows what the others are like */
                 cs_doc_set_depth(document, CS_DEPTH_MORE);
             }
             any = true;
         }
-        if (i == 0) {
+        if (tables[i].kinds == of_cluster) {
             say_what_was_not_seen(document);
         }
     }

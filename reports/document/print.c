@@ -226,27 +226,39 @@ static void print_stacked(struct cs_paper *paper, const struct cs_document *docu
     }
 }
 
-static void print_table(struct cs_paper *paper, const struct cs_document *document,
-                        const struct cs_block *table)
+/* Sets the widths. Texts give way first, then any that begins at the left, then words. */
+static bool fit(struct cs_block *table, unsigned room, unsigned *widths)
 {
+    if (squeeze(table, room, true, widths)) {
+        return true;
+    }
+    for (struct cs_column *it = table->columns; it < table->columns + table->n_columns; it++) {
+        it->weight += it->weight == 0 && it->align == CS_ALIGN_START;
+    }
+    return squeeze(table, room, true, widths) || squeeze(table, room, false, widths);
+}
+
+static void print_table(struct cs_paper *paper, const struct cs_document *document,
+                        const struct cs_block *block)
+{
+    struct cs_block table = cs_table_as_text(document->arena, block);
     unsigned widths[COLUMNS];
-    unsigned gaps = INDENT + GAP * (unsigned)(table->n_columns - 1);
-    CS_ASSERT(table->n_columns <= COLUMNS);
-    if (table->caption != NULL) {
-        if (table > document->blocks && table[-1].kind == CS_BLOCK_TABLE) {
+    unsigned gaps = INDENT + GAP * (unsigned)(table.n_columns - 1);
+    CS_ASSERT(table.n_columns <= COLUMNS);
+    if (table.caption != NULL) {
+        if (block > document->blocks && block[-1].kind == CS_BLOCK_TABLE) {
             cs_paper_gap(paper);
         }
-        cs_paper_text(paper, INDENT, CS_INK_PLAIN, table->caption);
+        cs_paper_text(paper, INDENT, CS_INK_PLAIN, table.caption);
     }
-    if (gaps >= paper->width || !(squeeze(table, paper->width - gaps, true, widths) ||
-                                  squeeze(table, paper->width - gaps, false, widths))) {
-        print_stacked(paper, document, table);
+    if (gaps >= paper->width || !fit(&table, paper->width - gaps, widths)) {
+        print_stacked(paper, document, &table);
         return;
     }
-    widen(document, table, paper->width - gaps, widths);
-    print_titles(paper, document, table, widths);
-    for (size_t i = 0; i < table->n_words; i += table->n_columns) {
-        print_row(paper, document, table, widths, &table->words[i]);
+    widen(document, &table, paper->width - gaps, widths);
+    print_titles(paper, document, &table, widths);
+    for (size_t i = 0; i < table.n_words; i += table.n_columns) {
+        print_row(paper, document, &table, widths, &table.words[i]);
     }
 }
 
@@ -395,7 +407,7 @@ void cs_document_print(struct cs_paper *paper, const struct cs_document *documen
         cs_paper_text(paper, 0, CS_INK_BOLD, document->title);
     }
     for (size_t i = 0; i < document->count; i++) {
-        if (!is_blind(document, i)) {
+        if (!is_blind(document, i) && !document->blocks[i].is_legend) {
             print_block(paper, document, &document->blocks[i], sections ? INDENT : 0);
         }
     }

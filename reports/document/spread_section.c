@@ -181,12 +181,6 @@ static const char *what_came(const struct cs_document *document, const struct cs
     return cs_text_keep(document->arena, &text);
 }
 
-static void add_command(struct cs_document *document, const struct cs_spread_end *end)
-{
-    cs_doc_command(document, cs_arena_printf(document->arena, "%s --replication %zu",
-                                             document->report->spread->command, end->first));
-}
-
 const char *cs_doc_spread_other(const struct cs_document *document, const struct cs_spread_end *end)
 {
     return CS_FILLED(document->arena, document->report->cover->language, CS_T_SPREAD_OTHER,
@@ -195,7 +189,7 @@ const char *cs_doc_spread_other(const struct cs_document *document, const struct
                      {"what", what_came(document, end)});
 }
 
-void cs_doc_spread_ends(struct cs_document *document)
+static void tell_ends(struct cs_document *document)
 {
     const struct cs_spread *spread = document->report->spread;
     const struct cs_language *language = document->report->cover->language;
@@ -208,6 +202,8 @@ void cs_doc_spread_ends(struct cs_document *document)
         }
         if (told < MOST_ENDS) {
             cs_doc_text(document, CS_INK_DOUBT, cs_doc_spread_other(document, end));
+            cs_doc_command(document, cs_arena_printf(document->arena, "%s --replication %zu",
+                                                     spread->command, end->first));
             told++;
         } else {
             left += end->count;
@@ -242,21 +238,5 @@ void cs_doc_spread(struct cs_document *document)
                               CS_T_SPREAD_NOBODY,
                               {"count", cs_doc_number(document, spread->count)}));
     }
-    cs_doc_spread_ends(document);
-}
-
-void cs_doc_spread_commands(struct cs_document *document)
-{
-    const struct cs_spread *spread = document->report->spread;
-    size_t told = 0;
-    for (size_t i = 0; spread != NULL && i < spread->n_ends && told < MOST_ENDS; i++) {
-        const struct cs_spread_end *end = &spread->ends[i];
-        if (cs_spread_differs(spread, end)) {
-            cs_doc_text(document, CS_INK_PLAIN,
-                        CS_FILLED(document->arena, document->report->cover->language,
-                                  CS_T_SPREAD_REPEAT, {"what", what_came(document, end)}));
-            add_command(document, end);
-            told++;
-        }
-    }
+    tell_ends(document);
 }

@@ -668,18 +668,12 @@ static void say_late_video(const struct cs_summary *summary, struct cs_text *out
     }
 }
 
-/* Whether the headline names all that is still out: the first service, and those like it. */
+/* Whether the headline has an outage that lasts. The table and the story then have the others. */
 static bool is_ending_known(const struct cs_summary *summary)
 {
-    const struct cs_summary_services *services = &summary->services;
-    bool is = summary->outage != NULL && summary->outage->lasts &&
-              cs_harm_row(services, CS_HARM_TO_DATABASE) == NULL &&
-              !cs_retry_is_pending(summary->report->story);
-    for (size_t i = 1; is && i < services->interrupted; i++) {
-        const struct cs_summary_service *it = &services->list[i];
-        is = !cs_doc_is_still_out(it->served) || are_alike(it, services->list);
-    }
-    return is;
+    return summary->outage != NULL && summary->outage->lasts &&
+           cs_harm_row(&summary->services, CS_HARM_TO_DATABASE) == NULL &&
+           !cs_retry_is_pending(summary->report->story);
 }
 
 static const char *explanation_of(const struct cs_summary *summary)

@@ -473,14 +473,12 @@ static const char *spared_of(const struct cs_report *report,
         const char *name = count > 1 && count == family_size(services, id)
                                ? family_name(report, id)
                                : cs_summary_name(report, services, served, count);
-        bool for_all = cs_served_unhurt(report->story, report->outages, served) ==
-                       served->told->name;
         if (by_luck) {
             name = FILLED(report, CS_T_FIRST_IN_RUNS, {"name", name},
                           {"count", number(report, runs)},
                           {"total", number(report, report->spread->count)},
                           {"span", cs_doc_span(report, most)});
-        } else if (!for_all) {
+        } else if (cs_needs_session(report->story, report->outages, served)) {
             name = FILLED(report, CS_T_FIRST_LOGGED_IN, {"name", name});
         }
         cs_name_list_add(&names, name);

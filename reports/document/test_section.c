@@ -66,51 +66,11 @@ static void what_was_tested(struct cs_document *document)
     }
 }
 
-/* ---- Who was out ---- */
-
 /* What the summary is of: what people use; in a cluster of which the trace tells nothing of that,
  * the roles. */
 static bool is_of_interest(const struct cs_served *served, enum cs_served_kind kind)
 {
     return served->kind == kind && served->known && !served->told->is_core_group;
-}
-
-static void add_fact(struct cs_document *document, enum cs_fixed_text label, enum cs_ink ink,
-                     const char *text)
-{
-    cs_doc_add(document, cs_doc_fixed(document, label), CS_INK_FAINT, 0);
-    cs_doc_add(document, text, ink, 0);
-}
-
-const char *cs_doc_most_of(const struct cs_report *report, const struct cs_served *served)
-{
-    const struct cs_outage *outage = cs_doc_longest(served);
-    const struct cs_phases *phases = cs_phases_find(report->story, served, outage);
-    const struct cs_phase *longest = NULL;
-    for (size_t i = 0; i < phases->count; i++) {
-        const struct cs_phase *phase = &phases->list[i];
-        if (!phase->parallel &&
-            (longest == NULL || phase->to - phase->from > longest->to - longest->from)) {
-            longest = phase;
-        }
-    }
-    if (longest == NULL || phases->count < 2 || outage->lasts ||
-        2 * (longest->to - longest->from) < outage->to - outage->from) {
-        return NULL;
-    }
-    struct cs_text span = {0};
-    cs_story_short_span(report->story, longest->to - longest->from, &span);
-    const char *text = CS_FILLED(report->story->arena, report->story->language,
-                                 longest->is_chosen ? CS_T_SUMMARY_MOST_CHOSEN : CS_T_SUMMARY_MOST,
-                                 {"phase", longest->label}, {"text", longest->text},
-                                 {"span", span.bytes});
-    cs_text_free(&span);
-    struct cs_text sentence = {0};
-    cs_text_puts(&sentence, text);
-    cs_story_enlarge(&sentence, 0);
-    text = cs_arena_text(report->story->arena, sentence.bytes, sentence.length);
-    cs_text_free(&sentence);
-    return text;
 }
 
 bool cs_doc_is_still_out(const struct cs_served *served)
@@ -129,55 +89,6 @@ static const char *sentence_of(const struct cs_document *document, const char *t
                      {"text", cs_clock_translate(document->clock, text)});
 }
 
-/* The service that went on for users who were logged in; NULL: there is none. */
-static const char *sessions_of(const struct cs_summary *summary)
-{
-    const struct cs_report *report = summary->report;
-    for (size_t i = summary->services.interrupted; i < summary->services.count; i++) {
-        const struct cs_served *served = summary->services.list[i].served;
-        const char *text = cs_served_unhurt(report->story, report->outages, served);
-        if (text != served->told->name &&
-            !cs_is_harmed(report->story, &summary->services.harms, served)) {
-            return text;
-        }
-    }
-    return NULL;
-}
-
-/* The summary once more, for readers who begin here. */
-static void summarize(struct cs_document *document, const struct cs_summary *summary)
-{
-    const struct cs_served *lead = summary->services.lead;
-    cs_doc_heading(document, cs_doc_fixed(document, CS_T_CAME_OF_IT));
-    cs_doc_facts(document);
-    const char *undone = notices_of(document->report, CS_NOTICE_UNDONE);
-    const char *no_command = notices_of(document->report, CS_NOTICE_NO_COMMAND);
-    if (undone != NULL && cs_doc_answer_of(document->report).text != CS_T_ANSWER_PASS_UNDONE) {
-        add_fact(document, CS_T_GLANCE_UNDONE, CS_INK_BAD, sentence_of(document, undone));
-    }
-    if (no_command != NULL) {
-        add_fact(document, CS_T_GLANCE_NO_COMMAND, CS_INK_DOUBT, sentence_of(document, no_command));
-    }
-    if (lead != NULL) {
-        const char *most = cs_doc_most_of(document->report, lead);
-        add_fact(document, CS_T_GLANCE_OUT, CS_INK_BOLD, summary->impact);
-        if (most != NULL) {
-            add_fact(document, CS_T_GLANCE_MOST, CS_INK_PLAIN,
-                     cs_clock_translate(document->clock, most));
-        }
-    }
-    if (summary->services.unaffected[0] != '\0') {
-        add_fact(document, CS_T_GLANCE_NEVER, CS_INK_GOOD, summary->services.unaffected);
-    }
-    cs_doc_fact(document, CS_T_GLANCE_SESSIONS, sessions_of(summary));
-    if (summary->ending.text != NULL) {
-        add_fact(document, CS_T_GLANCE_END,
-                 summary->ending.state == CS_FINAL_STILL_OUT ? CS_INK_BAD : CS_INK_GOOD,
-                 summary->ending.text);
-    }
-    cs_doc_drop_titled_if_empty(document);
-}
-
 static void what_is_worth_knowing(struct cs_document *document)
 {
     const struct cs_notices *found = document->report->notices;
@@ -185,9 +96,7 @@ static void what_is_worth_knowing(struct cs_document *document)
     cs_doc_list(document);
     for (size_t i = 0; i < found->count; i++) {
         const struct cs_notice *notice = &found->list[i];
-        if (notice->kind == CS_NOTICE_TO_KNOW) { /* the others were said already */
-            cs_doc_add(document, sentence_of(document, notice->text), CS_INK_BAD, notice->seq);
-        }
+        cs_doc_add(document, sentence_of(document, notice->text), CS_INK_BAD, notice->seq);
     }
     cs_doc_drop_titled_if_empty(document);
 }
@@ -330,20 +239,9 @@ const char *cs_doc_answer_text(const struct cs_document *document, struct cs_ans
 
 void cs_doc_test_section(struct cs_document *document)
 {
-    bool failed = cs_doc_answer_of(document->report).ink == CS_INK_BAD;
     cs_doc_section(document, "test", CS_T_TEST_AND_RESULT);
     what_was_tested(document);
-    cs_doc_first_outages(document);
-    summarize(document, cs_summary_make(document->report));
-    if (failed) { /* the first thing that the reader asks */
-        by_the_documents(document);
-    }
+    by_the_documents(document);
     what_is_worth_knowing(document);
-    if (!failed) {
-        by_the_documents(document);
-    }
     cs_doc_spread(document);
-    cs_doc_spread_commands(document);
 }
-
-/* ---- For the customer ---- */

@@ -344,7 +344,11 @@ void cs_document_markdown(const struct cs_document *document, struct cs_text *ou
     cs_text_puts(out, "*\n\n");
     for (size_t i = 0; i < document->count; i++) {
         const struct cs_block *block = &document->blocks[i];
-        if (block->depth != CS_DEPTH_SCREEN && (!is_heading(block) || has_content(document, i))) {
+        if (block->kind == CS_BLOCK_TABLE && block->depth != CS_DEPTH_SCREEN) {
+            const struct cs_block text = cs_table_as_text(document->arena, block);
+            write_block(document, &text, out);
+        } else if (block->depth != CS_DEPTH_SCREEN && !block->is_legend &&
+                   (!is_heading(block) || has_content(document, i))) {
             write_block(document, block, out);
         }
     }

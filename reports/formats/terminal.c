@@ -112,15 +112,6 @@ void cs_report_answer(const struct cs_story *story, const struct cs_outages *out
 
 /* ---- The result on a terminal ---- */
 
-/* A document with its durations on one line each. */
-static void print_document(struct cs_paper *paper, struct cs_document *document)
-{
-    size_t begin = paper->out->length;
-    cs_bind_units(document);
-    cs_document_print(paper, document);
-    cs_unbind_units(paper->out, begin);
-}
-
 static void print_part(struct cs_paper *paper, const struct cs_report *report,
                        enum cs_report_part part)
 {
@@ -141,7 +132,7 @@ static void print_part(struct cs_paper *paper, const struct cs_report *report,
     case CS_PART_NONE:
         break;
     }
-    print_document(paper, &document);
+    cs_screen_print(paper, &document);
 }
 
 void cs_report_text(struct cs_paper *paper, const struct cs_story *story,
@@ -173,7 +164,7 @@ void cs_report_text(struct cs_paper *paper, const struct cs_story *story,
         break;
     case CS_DETAIL_FULL:
     case CS_DETAIL_ALL:
-        print_document(paper, cs_document_make(&report));
+        cs_screen_print(paper, cs_document_make(&report));
         break;
     }
 }

@@ -71,23 +71,13 @@ void cs_outage_cause(const struct cs_story *story, const struct cs_outage *outag
 /* Live video goes on for who is logged in, as long as his token lasts
  * (docs/specification/xprotect-facts.md, X23, X42): while nobody can log in, nobody else sees
  * any. */
-const char *cs_served_unhurt(const struct cs_story *story, const struct cs_outages *outages,
-                             const struct cs_served *served)
+bool cs_needs_session(const struct cs_story *story, const struct cs_outages *outages,
+                      const struct cs_served *served)
 {
-    const struct cs_record *token = cs_story_set(story, story->cluster, "TokenLifetime",
-                                                 story->horizon);
     const struct cs_served *log_in = cs_served_find(outages, "client/Log in");
-    if (log_in == NULL || log_in->n_outages == 0 || token == NULL ||
-        strcmp(served->told->id, "client/Live and playback") != 0) {
-        return served->told->name;
-    }
-    struct cs_text span = {0};
-    cs_story_short_span(story, token->value, &span);
-    const char *text = CS_FILLED(story->arena, story->language, CS_T_LOGGED_IN,
-                                 {"name", served->told->name}, {"span", span.bytes},
-                                 {"basis", token->rule == NULL ? "" : token->rule});
-    cs_text_free(&span);
-    return text;
+    return log_in != NULL && log_in->n_outages > 0 &&
+           strcmp(served->told->id, "client/Live and playback") == 0 &&
+           cs_story_set(story, story->cluster, "TokenLifetime", story->horizon) != NULL;
 }
 
 const char *cs_story_delay(const struct cs_story *story, const struct cs_delay *delay)

@@ -12,10 +12,9 @@
 void cs_outage_cause(const struct cs_story *story, const struct cs_outage *outage,
                      struct cs_text *out);
 
-/* What something is called that was never out: its name, and for whom it worked when nobody else
- * could begin to use it. */
-const char *cs_served_unhurt(const struct cs_story *story, const struct cs_outages *outages,
-                             const struct cs_served *served);
+/* Whether `served` worked only for those who were logged in, because nobody else could log in. */
+bool cs_needs_session(const struct cs_story *story, const struct cs_outages *outages,
+                      const struct cs_served *served);
 
 /* ---- Words ---- */
 

@@ -111,7 +111,7 @@ static const char *unit_of(const char *property)
         {"SuspendedFor", "us"},        {"HeartbeatInterval", "us"}, {"HeartbeatTimeout", "us"},
         {"ProcessPollInterval", "us"}, {"PoolPollInterval", "us"},  {"LoopInterval", "us"},
         {"ServicePause", "us"},        {"SyncDelta", "us"},         {"UnflushedWrites", "us"},
-        {"CopyRate", " KB/s"},
+        {"CopyRate", " KB/s"},         {"ChkDskTime", "us"},
     };
     for (size_t i = 0; i < CS_LEN(units); i++) {
         if (strcmp(property, units[i][0]) == 0) {

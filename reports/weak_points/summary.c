@@ -10,7 +10,7 @@
 /* The summary has three single failures and the first row of the other lists, and more while their
  * table stays within so many lines at 80 columns. A comparison needs that room for its own rows. */
 enum { SCREEN_LINES = 9, PAGE_LINES = 13, TITLE_COLUMNS = 33, OUTAGE_COLUMNS = 28 };
-enum { MOST_DIFFERENCES = 3, MOST_NAMED = 4, MOST_LEFT_OUT = 3 };
+enum { MOST_DIFFERENCES = 3, MOST_NAMED = 4 };
 
 static const char *fixed(const struct cs_weak_summary *summary, enum cs_fixed_text text)
 {
@@ -97,7 +97,7 @@ static size_t show_flaws(struct cs_weak_summary *summary)
     return lines;
 }
 
-/* The first single failure that is mainly about each of the first targets. */
+/* The first single failure with a rate or a miss that is mainly about each of the first targets. */
 static size_t show_subjects(struct cs_weak_summary *summary)
 {
     const struct cs_weak_list *list = &summary->lists[CS_WEAK_SINGLE];
@@ -107,6 +107,7 @@ static size_t show_subjects(struct cs_weak_summary *summary)
         for (size_t i = 0; subject->is_asked && i < list->count; i++) {
             const struct cs_weak_finding *finding = list->rows[i]->finding;
             if (finding->outages->service->subject == subject &&
+                (finding->missed || list->rows[i]->period != NULL) &&
                 strcmp(finding->cause, "site-power") != 0) { /* which is about everything */
                 lines += show(summary, list->rows[i]);
                 break;
@@ -581,13 +582,6 @@ static void select_basis(struct cs_weak_summary *summary)
             words, CS_T_WEAK_LEFT_OUT,
             {"list",
              cs_weak_join(words, points->left_out, points->n_left_out, points->n_left_out, "; ")});
-    }
-    summary->left_out_brief = summary->left_out;
-    if (points->n_left_out > MOST_LEFT_OUT + 1) {
-        summary->left_out_brief = CS_WEAK_SAY(
-            words, CS_T_WEAK_LEFT_OUT_SOME,
-            {"list", cs_weak_join(words, points->left_out, MOST_LEFT_OUT, MOST_LEFT_OUT, "; ")},
-            {"count", whole(summary, points->n_left_out - MOST_LEFT_OUT)});
     }
     if (points->is_partial) {
         summary->partial = CS_WEAK_SAY(words, CS_T_WEAK_PARTIAL,

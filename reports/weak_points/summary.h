@@ -134,11 +134,10 @@ struct cs_weak_summary {
     const char *against; /* a sentence; NULL: there is no earlier design, and four empty lists */
     struct cs_weak_list added, worse, gone, better;
     struct cs_weak_change changes[CS_WEAK_MOST_FLAWS + 1];
-    size_t n_changes, n_flaws;  /* the first `n_flaws` correct a flaw */
-    const char *no_changes;     /* that some were tried in vain; else NULL */
-    const char *basis;          /* what was simulated, and that rates are assumed */
-    const char *left_out;       /* what was not; NULL: nothing */
-    const char *left_out_brief; /* the first few of that, for the first screen */
+    size_t n_changes, n_flaws; /* the first `n_flaws` correct a flaw */
+    const char *no_changes;    /* that some were tried in vain; else NULL */
+    const char *basis;         /* what was simulated, and that rates are assumed */
+    const char *left_out;      /* what was not; NULL: nothing */
 };
 
 /* `report` must outlive the summary. */

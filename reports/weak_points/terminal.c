@@ -85,7 +85,6 @@ void cs_weak_print_summary(struct cs_paper *paper, const struct cs_weak_report *
     add_changes(&layout, summary->n_flaws, summary->n_changes);
     cs_weak_add_text(&layout, CS_INK_DOUBT, report->points->operators);
     cs_doc_text(layout.document, CS_INK_FAINT, summary->basis);
-    cs_weak_add_text(&layout, CS_INK_FAINT, summary->left_out_brief);
     if (count > 0) {
         cs_doc_text(layout.document, CS_INK_PLAIN,
                     CS_WEAK_SAY(&summary->words, CS_T_WEAK_MORE, {"number", "1"},

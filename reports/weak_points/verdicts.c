@@ -188,7 +188,7 @@ void cs_weak_add_verdicts(const struct cs_weak_layout *layout)
                 text = CS_WEAK_SAY(words, CS_T_WEAK_HOW_OFTEN, {"text", text},
                                    {"frequency", it->frequency});
             }
-            cs_doc_add(document, text, ink_of(it), 0);
+            cs_doc_add(document, it->verdict->limit > 0 ? text : "", ink_of(it), 0);
         }
     }
     if (!cs_doc_drop_if_empty(document) && count < layout->summary->n_judged) {

@@ -30,12 +30,13 @@ Test(appendix, comes_on_request_and_has_no_title_twice)
 
 Test(appendix, its_sections_can_be_chosen_by_the_titles_of_earlier_releases)
 {
-    expect(RESTART
-           "--sections 'What was tested, all services, Sequence of events, Windows events to "
-           "look for, Assumed values, Terms' --report r.md --report r.html --report r.docx >o; "
-           "sed -n '/^# Appendix/,$s/^## //p' r.md | sed 's/ (.*//'",
-           "Test and result\nSequence of events\nAssumptions\nWindows events\n"
-           "Sources and terms\n");
+    expect(
+        RESTART
+        "--sections 'What was tested, all services, Sequence of events, Windows events to "
+        "look for, Assumed values, Terms' --report r.md --report r.html --report r.docx >o; "
+        "sed -n '/^# Appendix/,$s/^## //p' r.md | sed 's/ (.*//'",
+        "Test and result\nOutages by component\nSequence of events\nAssumptions\nWindows events\n"
+        "Sources and terms\n");
     expect(RESTART
            "--full --without 'Assumed values' --report r.md >o; grep -c '^## Assumptions$' r.md",
            "0\n");

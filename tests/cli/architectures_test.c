@@ -26,9 +26,8 @@ Test(architectures, a_small_lead_is_not_paid_for_and_the_choice_is_close)
 
 Test(architectures, the_first_screen_has_the_design_as_it_is_and_the_changes_of_the_choice)
 {
-    expect(SERVER COMPARE
-           "--width 900 >s; grep -c -e '^Choose a' -e '^  As designed .* hardware "
-           "failure' -e '^  Failover pair .*Express' -e 'chosen design: .*Monitor' s",
+    expect(SERVER COMPARE "--width 900 >s; grep -c -e '^Choose a' -e '^  As designed .* hardware "
+                          "failure' -e '^  Failover pair .*Express' -e 'Changes: .*Monitor' s",
            0, "4\n");
 }
 
@@ -357,7 +356,7 @@ Test(architectures, one_of_two_control_rooms_survives_the_loss_of_a_room)
 }
 
 #define LOSS     "--target 'Configuration=data loss 1h' "
-#define CHECKERS "--forbid architecture --width 900 | grep -c 'Changes .*split-brain checker'"
+#define CHECKERS "--forbid architecture --width 900 | grep -c 'Changes: .*split-brain checker'"
 
 Test(architectures, a_pair_gets_a_checker_only_if_it_then_misses_fewer_limits)
 {

@@ -214,8 +214,7 @@ Test(assess, the_document_has_the_proposed_design_and_every_option_and_omits_not
            "--target App=99.99% --price switch=700 --price monitoring=900 --report r.md "
            "--without 'Acceptance test plan' >o; cat r.md",
            0, "## Proposed design");
-    expect("grep -e 'Add another node' -e 'Recommended: change 1' r.md | cut -d'|' -f4", 0,
-           " **Recommended: change 1.** \n Excluded on request. \n");
+    expect("grep '^| Add another node' r.md | cut -d'|' -f4", 0, " Excluded on request. \n");
     expect("grep -c -e 'Not shown' -e 'not shown' -e 'Get-Cluster' -e 'triangular(' r.md; "
            "grep '^## ' r.md | sed 's/ (.*//' | sort | uniq -d | wc -l; grep -c '^| Failure | "
            "Outage' r.md",

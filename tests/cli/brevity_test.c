@@ -46,3 +46,42 @@ Test(brevity, a_setting_that_the_choice_does_without_is_named_with_its_saving)
            "done; true",
            0, "1\n0\n");
 }
+
+#define GUIDE CS_SOURCE_DIR "/scenarios/availability/guide.json --years 20 "
+
+Test(brevity, text_has_no_legend_of_a_picture)
+{
+    expect("@ compare " GUIDE "--with Storage.Controllers=[A,B] --details --report r.md "
+           "--report r.html >o; grep -c 'Dot: ' o r.md; grep -q 'Dot: ' r.html",
+           0, "o:0\nr.md:0\n");
+}
+
+Test(brevity, a_comparison_says_its_difference_and_each_failure_rate_once)
+{
+    expect("@ compare " GUIDE
+           "--with Failures.StorageFailure.Every=20d --width 200 --report r.md >o; "
+           "grep -c '^Design B .* adds\\|^B: ' o; grep -c '^| Service hang | 3 years' r.md; "
+           "grep -c -e '^| Storage failure (A' -e '^| Storage failure (B' r.md",
+           0, "1\n1\n2\n");
+}
+
+Test(brevity, a_design_without_a_target_has_no_empty_verdict)
+{
+    expect("@ compare " GUIDE "--with 'Targets={\"Log in\":\"5m\"}' --width 200 | "
+           "grep -c 'outages up to 5 min  *No target  *Missed'",
+           0, "1\n");
+}
+
+Test(brevity, merged_sections_keep_their_released_titles)
+{
+    expect("for title in 'Result in detail' 'Confidence intervals'; do @ campaign " GUIDE
+           "--sections \"$title\" --report r.md >o; grep '^## Avail' r.md; done",
+           0, "## Availability by service\n## Availability by service\n");
+}
+
+Test(brevity, the_time_for_chkdsk_has_a_unit)
+{
+    expect("@ run " CS_SOURCE_DIR "/scenarios/storage/disk-check.json --runs 1 --details "
+           "--width 300 | grep -c 'ChkDskTime  *25m '",
+           0, "1\n");
+}

@@ -63,7 +63,7 @@ Test(pdf, it_says_what_it_is)
     /* The contents lead to sections, and so do the bookmarks. */
     expect("grep -a -c '/Subtype /Link' o.pdf; grep -a '/Title (' o.pdf | wc -l; "
            "pdfinfo -dests o.pdf | grep -c 'p[0-9]'; pdfinfo -dests o.pdf | grep -c '  0  842'",
-           1, "33\n24\n23\n0\n");
+           1, "35\n24\n23\n0\n");
     /* The others lead to the pages of sources. */
     expect("grep -a '/URI (' o.pdf | sort -u | grep -c '(https://[a-z]*.microsoft.com/'", 0,
            "13\n");

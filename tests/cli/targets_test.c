@@ -57,7 +57,7 @@ Test(targets, mistakes_are_said_with_the_nearest_name)
 Test(targets, several_can_be_in_one_option)
 {
     expect("@ run " LOSS " --runs 1 --target 'Log in=5m; Events and alarms=3m, storage 1h;'", 0,
-           "Both targets met. Not tested: 1 more.\n", "");
+           "Both targets met. Another was not tested.\n", "");
     expect("@ run " LOSS " --target 'Log in=5m; 3m'", 2, "",
            "Found \"5m; 3m\", expected a duration");
 }
@@ -122,7 +122,7 @@ Test(targets, one_that_is_not_tested_has_one_row_for_all_servers)
 Test(targets, can_differ_by_type_of_failure)
 {
     expect("@ run " LOSS " --runs 1 --target 'Log in=1m, node 5m, storage 1s'", 0,
-           "The target is met. Not tested: 2 more.\n", "");
+           "The target is met. 2 others were not tested.\n", "");
     expect("@ run " LOSS " --runs 1 --target 'Log in=5m, node 1m'", 1,
            "FAILED: Log-in misses its target of 1 min (server failure) by 1 min 1 s.", "");
     expect("@ run " LOSS " --runs 1 --target 'Log in=1m, storage 1h' --target Events-and-alarms=2m",
@@ -130,7 +130,7 @@ Test(targets, can_differ_by_type_of_failure)
     expect("@ run " LOSS " --runs 1 --target 'Log in=5m, node 1m, storage 1h' --details", 1,
            "1 h              Not tested", "");
     expect("@ run " DISK " --runs 1 --target 'Log in=1m, storage 1h'", 0,
-           "The target is met. Not tested: 1 more.\n", "");
+           "The target is met. Another was not tested.\n", "");
     expect("@ run " DISK " --runs 1 --target 'Log in=1m, storage 1h'", 0, "1 h   33 min 9 s  Met\n",
            "");
     expect("@ run " CS_SOURCE_DIR "/scenarios/xprotect/xp-node-restart.json --runs 1 --target "

@@ -114,7 +114,6 @@ Test(sizing, the_first_screen_does_not_grow_with_the_result)
     }
 }
 
-/* Two designs that do not differ have something in common. */
 Test(sizing, no_difference_is_explained)
 {
     struct cs_arena *arena = cs_arena_new(ARENA);
@@ -124,8 +123,7 @@ Test(sizing, no_difference_is_explained)
     comparison->differences[0].less_us[1] = (struct cs_estimate){1e4, -3.6e9, 3.6e9, true};
     cs_print_sizing_comparison(&paper, comparison, CS_DETAIL_NORMAL);
     expect_in(&text, "B: no statistically significant difference from A");
-    expect_in(&text, "Both have the same main cause of downtime: Storage (64 % and 64 %).");
-    expect_in(&text, "To improve design B, start with Storage. It causes 64 % of the downtime");
+    expect_in(&text, "is between 1 h less and 1 h more per year");
     cs_text_free(&text);
     cs_arena_free(arena);
 }

@@ -56,12 +56,12 @@ Test(campaign_page, the_most_important_missed_target_is_the_headline)
     set_target(sizing, 0, 103 * MINUTE, CS_TARGET_MISSED);
     set_target(sizing, 1, 17 * MINUTE, CS_TARGET_MISSED);
     set_target(sizing, 2, 500 * MINUTE, CS_TARGET_MET);
-    EXPECT_PAGE(sizing, "**Log-in misses its target of 99.9804 % by 10 min of downtime per year.**",
+    EXPECT_PAGE(sizing,
+                "**Log-in misses its target of 99.9804 %: 1 h 53 min of downtime per year.**",
                 "\n## 2 of 3 targets missed (",
-                "| **Missed by 10 min** | 10 min to 5 h |\n| **Configuration** | **99.9968 %** | "
-                "**57 min** | **Missed by 40 min** | 10 min to 5 h |\n| Live and playback | ",
-                "\n| Events and alarms | 99.9049 % | **38 min** | Met | 10 min to 5 h |\n",
-                "\nDot: downtime. Line: target.");
+                "| **Missed by 10 min** | 10 min to 5 h |\n| **Configuration** | **57 min** | "
+                "**99.9968 %** | **Missed by 40 min** | 10 min to 5 h |\n| Live and playback | ",
+                "\n| Events and alarms | **38 min** | 99.9049 % | Met | 10 min to 5 h |\n");
     cs_arena_free(arena);
 }
 
@@ -74,7 +74,7 @@ Test(campaign_page, says_what_would_decide_about_a_target)
     set_target(sizing, 1, 500 * MINUTE, CS_TARGET_MET);
     EXPECT_PAGE(
         sizing, "**Log-in is too close to its target of 99.9785 % to decide: 1 h 53 min of ",
-        "**\n\nAbout 1,300 more simulated years would decide.", "\n## 1 of 2 targets undecided (");
+        " About 1,300 more simulated years would decide.", "\n## 1 of 2 targets undecided (");
     set_target(sizing, 0, 200 * MINUTE, CS_TARGET_UNCERTAIN);
     EXPECT_PAGE(sizing,
                 "**Log-in meets its target of 99.9619 % only if the failure rates are right.**\n\n",
@@ -116,7 +116,7 @@ Test(campaign_page, planned_maintenance_stands_with_the_downtime)
 }
 
 /* The parts of the table add up to what stands above it. */
-Test(campaign_page, has_five_causes_and_the_others)
+Test(campaign_page, has_four_causes_and_the_others)
 {
     struct cs_arena *arena = cs_arena_new(ARENA);
     const struct cs_sizing_result result = {.sizing = made_sizing(arena, &usual)};
@@ -137,7 +137,7 @@ Test(campaign_page, has_five_causes_and_the_others)
         }
         minutes += 60 * hours + rest;
     }
-    cr_expect_eq(rows, 6, "%s", text.bytes);
+    cr_expect_eq(rows, 5, "%s", text.bytes);
     cr_expect_eq(minutes, 113, "%g: %s", minutes, text.bytes);
     cs_text_free(&text);
     cs_arena_free(arena);

@@ -127,7 +127,9 @@ Test(campaign_summary, all_formats_show_the_same_campaign)
         const struct cs_campaign_summary *summary = cs_summarize_campaign(&words, sizing);
         const struct formats formats = make_formats(&(struct cs_sizing_result){.sizing = sizing});
         EXPECT_ROW(&formats, summary->verdict.headline);
-        EXPECT_ROW(&formats, summary->verdict.sentence);
+        if (summary->verdict.sentence != NULL) {
+            EXPECT_ROW(&formats, summary->verdict.sentence);
+        }
         for (size_t i = 0; i < summary->services.count; i++) {
             const struct cs_service_row *row = &summary->services.list[i];
             EXPECT_ROW(&formats, row->name, row->downtimes[0], row->result);
@@ -233,9 +235,13 @@ Test(campaign_summary, all_formats_show_the_same_comparison)
         const struct cs_comparison_summary *summary = cs_summarize_comparison(&words, all);
         const struct formats formats = make_formats(&(struct cs_sizing_result){.comparison = all});
         EXPECT_ROW(&formats, summary->verdict.headline);
-        for (size_t i = 0; i < summary->services.count; i++) {
+        for (size_t i = 0; designs == 2 && i < summary->services.count; i++) {
             const struct cs_service_row *row = &summary->services.list[i];
             EXPECT_ROW(&formats, row->name, row->downtimes[0], row->downtimes[1], row->difference);
+        }
+        for (size_t i = 0; designs > 2 && i < summary->n_designs; i++) {
+            EXPECT_ROW(&formats, cs_design_title(all, summary->designs[i].design),
+                       summary->designs[i].downtime);
         }
         for (size_t i = 0; i < summary->n_recommendations; i++) {
             EXPECT_ROW(&formats, summary->recommendations[i].title);
@@ -275,8 +281,8 @@ Test(campaign_summary, a_service_that_gets_worse_is_counted_and_qualifies_the_ch
     all->differences[11].less_us[1] = (struct cs_estimate){9e9, 8e9, 1e10, true};
     const struct cs_comparison_summary *summary = cs_summarize_comparison(&words, all);
     const struct cs_service_row *rest = &summary->services.list[summary->services.count - 1];
-    cr_expect_str_eq(rest->name, "7 other services");
-    cr_expect_str_eq(rest->difference, "5 better, 1 worse, 1 not significant");
+    cr_expect_str_eq(rest->name, "9 other services");
+    cr_expect_str_eq(rest->difference, "7 better, 1 worse, 1 not significant");
     cr_expect_str_eq(summary->recommendations[0].title, "Choose design B if log-in matters most");
     cr_expect_not_null(
         strstr(summary->recommendations[0].note, "A has less downtime for Log in 11"));

@@ -68,7 +68,9 @@ Test(comparison_page, no_difference_has_a_reason)
     struct cs_arena *arena = cs_arena_new(ARENA);
     struct cs_sizing_comparison *comparison = made_comparison(arena, &usual, 2);
     comparison->differences[0].less_us[1] = (struct cs_estimate){0, -9e9, 9e9, true};
-    EXPECT_PAGE(comparison, "**No significant difference for log-in.**\n\nBoth have the same main ",
+    EXPECT_PAGE(comparison,
+                "**No significant difference for log-in.**\n\nB: no statistically significant "
+                "difference from A",
                 "| Not significant |");
     cs_arena_free(arena);
 }
@@ -93,7 +95,6 @@ Test(comparison_page, ten_designs_have_a_table)
     struct made_sizing made = usual;
     made.name = "A design whose name is as long as people make them, with the site and the rack";
     EXPECT_PAGE(made_comparison(arena, &usual, 3), "**Design C (three nodes) saves ",
-                "\n\nOf the 3 designs, it has the largest significant saving against design A.",
                 "| Design C |");
     struct cs_text text = first_page(made_comparison(arena, &made, DESIGNS));
     cr_expect_not_null(strstr(text.bytes, "**Design J saves "), "%s", text.bytes);

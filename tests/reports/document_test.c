@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "outcome/index.h"
+#include "reports/document/summary.h"
 #include "reports/formats/csv.h"
 #include "reports/formats/format.h"
 #include "reports/formats/terminal.h"
@@ -92,10 +93,10 @@ Test(document, holes_are_filled)
 
 Test(document, has_every_section_once_and_in_order)
 {
-    static const char *const ids[] = {"answer",      "overview", "plan",   "tested",    "steps",
-                                      "glance",      "matters",  "limits", "reproduce", "sources",
-                                      "test",        "timeline", "phases", "happened",  "verdicts",
-                                      "assumptions", "design",   "events", "terms"};
+    static const char *const ids[] = {"answer",   "overview",    "plan",    "tested",    "steps",
+                                      "glance",   "matters",     "limits",  "reproduce", "sources",
+                                      "test",     "timeline",    "outages", "phases",    "happened",
+                                      "verdicts", "assumptions", "design",  "events",    "terms"};
     struct cs_arena *arena = cs_arena_new((size_t)64 << 20);
     struct cs_cover cover = {.is_full = true};
     struct cs_report report = power_loss_report(arena, &cover);
@@ -198,18 +199,9 @@ Test(document, is_called_what_its_sender_says_or_its_scenario)
     cs_arena_free(arena);
 }
 
-/* The text beside a label of the answer; NULL when it has no such line. */
-static const char *at_a_glance(const struct cs_document *document, const char *label)
+static const char *ending_of(const struct cs_report *report)
 {
-    for (size_t i = 0; i < document->count; i++) {
-        const struct cs_block *block = &document->blocks[i];
-        for (size_t j = 0; block->kind == CS_BLOCK_FACTS && j < block->n_words; j += 2) {
-            if (strcmp(block->words[j].text, label) == 0) {
-                return block->words[j + 1].text;
-            }
-        }
-    }
-    return NULL;
+    return cs_summary_make(report)->ending.text;
 }
 
 /* Who reads nothing else knows who was without what, for how long, and whether that is over. */
@@ -224,25 +216,21 @@ Test(document, the_answer_says_at_a_glance_what_came_of_it)
     cr_expect_str_eq(document->blocks[0].words[0].text,
                      "Door 1 is unavailable for 5 min in total (2 outages).");
     cr_expect_eq(document->blocks[0].words[0].ink, CS_INK_BOLD, "an outage is not green");
-    cr_expect_str_eq(at_a_glance(document, "Impact"), document->blocks[0].words[0].text);
-    cr_expect_str_eq(at_a_glance(document, "Final state"), "All services recovered automatically");
-    cr_expect_null(at_a_glance(document, "Not affected"));
+    cr_expect_str_eq(ending_of(&report), "All services recovered automatically");
+    cr_expect_str_empty(cs_summary_make(&report)->services.unaffected);
 
     const struct made never = {.clients = 2, .actions = 1, .horizon = CS_SECOND, .name = "Door"};
     const struct cs_report calm = made_report(arena, &never, &cover);
     document = cs_document_make(&calm);
     cr_expect_str_eq(document->blocks[0].words[0].text, "No service was interrupted.");
-    cr_expect_str_eq(at_a_glance(document, "Not affected"), "Door 0, Door 1");
-    cr_expect_null(at_a_glance(document, "Impact"));
-    cr_expect_null(at_a_glance(document, "Final state"));
+    cr_expect_str_eq(cs_summary_make(&calm)->services.unaffected, "Door 0, Door 1");
+    cr_expect_null(ending_of(&calm));
 
     /* What lasts is no good end, whatever the documents say. */
     struct cs_outages *outages = (struct cs_outages *)(uintptr_t)report.outages;
     outages->served[0].outages[1].lasts = true;
     document = cs_document_make(&report);
-    cr_expect_str_eq(at_a_glance(document, "Final state"), "Still unavailable: Door 0");
-    cr_expect_str_eq(at_a_glance(document, "Impact"),
-                     "Door 0 is still unavailable after 1 min 40 s, when the run ends.");
+    cr_expect_str_eq(ending_of(&report), "Still unavailable: Door 0");
     cr_expect_str_eq(document->blocks[0].words[0].text,
                      "Door 0 is still unavailable after 1 min 40 s, when the run ends.");
     cs_arena_free(arena);
@@ -268,11 +256,9 @@ Test(document, the_answer_says_when_the_cluster_tries_again_by_itself)
     wait->subject = "resource/Svc";
     wait->what = "RetryPeriodOnFailure";
     wait->value = 900 * CS_SECOND;
-    cr_expect_str_eq(at_a_glance(cs_document_make(&report), "Final state"),
-                     "Still unavailable: Door 0. The cluster will try again");
+    cr_expect_str_eq(ending_of(&report), "Still unavailable: Door 0. The cluster will try again");
     wait->value = 700 * CS_SECOND;
-    cr_expect_str_eq(at_a_glance(cs_document_make(&report), "Final state"),
-                     "Still unavailable: Door 0");
+    cr_expect_str_eq(ending_of(&report), "Still unavailable: Door 0");
     wait->value = 900 * CS_SECOND;
     struct cs_record *later = &trace->records[trace->count - 2];
     *later = (struct cs_record){.seq = later->seq,
@@ -283,8 +269,7 @@ Test(document, the_answer_says_when_the_cluster_tries_again_by_itself)
                                 .to = "Offline",
                                 .what = "take-offline"};
     index_again(&report);
-    cr_expect_str_eq(at_a_glance(cs_document_make(&report), "Final state"),
-                     "Still unavailable: Door 0");
+    cr_expect_str_eq(ending_of(&report), "Still unavailable: Door 0");
     cs_arena_free(arena);
 }
 

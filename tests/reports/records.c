@@ -244,6 +244,7 @@ void expect_people(const struct cs_record *records, size_t count, const char *wa
     struct cs_text out = {0};
     struct cs_paper paper = paper_of(&out, 200);
     print_section(&paper, story, &nothing_judged, cs_doc_test_section);
+    print_section(&paper, story, &nothing_judged, cs_doc_outages_section);
     cr_expect_str_eq(out.bytes, want);
     cs_text_free(&out);
     cs_arena_free(arena);

@@ -178,7 +178,7 @@ Test(sizing, quiet_is_the_headline_alone)
 
 Test(sizing, tells_what_to_mend_and_what_to_measure)
 {
-    struct cs_text text = printed(&made_usual, CS_DETAIL_FULL, 200);
+    struct cs_text text = printed(&made_usual, CS_DETAIL_ALL, 200);
     expect_in(&text, "  -1 h 10 min  ");
     expect_in(
         &text,
@@ -274,7 +274,7 @@ Test(sizing, how_often_and_how_long_have_origins_of_their_own)
     text.length = 0;
     cs_print_sizing(&paper, sizing, CS_DETAIL_FULL);
     expect_in(&text, "frequency given (--vary); repair time assumed");
-    expect_in(&text, "; given (--set)\n");
+    expect_in(&text, "  given (--set)\n");
     cs_text_free(&text);
     cs_arena_free(arena);
 }
@@ -291,9 +291,9 @@ Test(sizing, a_sweep_tells_of_all_its_steps)
     last->method = "failure biasing";
     last->notes = (const char *[]){"Only the last."};
     cs_print_sizing_sweep(&paper, sweep, CS_DETAIL_FULL);
-    expect_in(&text, "exponential(99y)");
-    cr_expect_eq(count_in(text.bytes, "\n  Storage "), 2, "%s", text.bytes);
-    cr_expect_eq(count_in(text.bytes, "\n  Server hardware "), 1);
+    expect_in(&text, "  99 years  ");
+    cr_expect_eq(count_in(text.bytes, "\n  Storage "), 3, "%s", text.bytes);
+    cr_expect_eq(count_in(text.bytes, "\n  Server hardware "), 2, "its values and its source");
     expect_in(&text, "plain replication 2 times; failure biasing 1 times");
     expect_in(&text, "37,037,034"); /* events */
     expect_in(&text, "3 times 100,000 years in 1,000 replications");
@@ -349,8 +349,7 @@ Test(sizing, planned_work_stands_apart)
     sizing->services[0].planned_us = (int64_t)HOUR;
     sizing->services[0].planned_outages = 1;
     cs_print_sizing(&paper, sizing, CS_DETAIL_FULL);
-    expect_in(&text, "Planned maintenance causes 1 h of it in 1.0 outages per year.");
-    expect_in(&text, "Without it, the availability is 99.990 %: 53 min 20 s of downtime per year");
+    expect_in(&text, "Planned maintenance causes part of it: Log in: 1 h.");
     cr_expect_geq(count_in(text.bytes, "  Planned\n"), 1, "a column, too: %s", text.bytes);
     cs_text_free(&text);
     cs_arena_free(arena);
@@ -410,10 +409,8 @@ Test(sizing, a_comparison_tells_what_differs)
     const char *appendix = strstr(text.bytes, "\n# Appendix\n");
     cr_assert_not_null(appendix);
     memset(text.bytes, ' ', (size_t)(appendix - text.bytes)); /* the first page has all services */
-    expect_in(&text, "| Configuration | \\-");
-    expect_in(&text,
-              "No significant or meaningful difference: Events and alarms, Live and playback, ");
-    expect_not_in(&text, "| Events and alarms |");
+    expect_in(&text, "**Log in**");
+    expect_not_in(&text, "Events and alarms");
     expect_not_in(&text, "112.");
     text.length = 0;
     const struct cs_sizing_picture picture = {CS_DRAWING_DIFFERENCES, &result, &cover, ""};

@@ -54,7 +54,6 @@ static const char *printed(const struct bench *bench, const struct cs_spread *sp
     struct cs_document document = {.arena = bench->arena, .cover = report.cover, .report = &report};
     cs_doc_section(&document, "spread", CS_T_SPREAD);
     cs_doc_spread(&document);
-    cs_doc_spread_commands(&document);
     cs_document_print(&paper, &document);
     const char *text = cs_arena_text(bench->arena, out.bytes, out.length);
     cs_text_free(&out);
@@ -249,7 +248,6 @@ Test(spread, a_report_says_that_it_is_one_run_or_of_how_many)
     expect_said(out.bytes, "The range covers 40 runs");
     bench->cover.is_full = true;
     cr_assert(cs_format_markdown(&bench->report, &tools, &out, &why));
-    expect_said(out.bytes, "| **X 0** | **34 s** | 3 s to 38 s |");
     expect_said(out.bytes, "**Total outage in 40 runs with different random draws**");
     expect_said(out.bytes, "| Component | This run | Median | 36 of 40 runs | Maximum |");
     cr_expect(strstr(out.bytes, "based on one run") == NULL);

@@ -211,9 +211,8 @@ Test(weak_report, the_first_screen_has_the_worst_of_each_list_and_what_to_change
         "It makes 2 of 40 single failures worse.",
         "40 failures, 1,600 pairs",
         "Failure rates: assumed",
-        "Not simulated: fire; theft.",
         "--show 1",
-        "All 8 rows: --details"};
+        "--details (all 8 rows, and what is not simulated)"};
     for (size_t i = 0; i < CS_LEN(parts); i++) {
         has(screen(), parts[i]);
     }
@@ -232,7 +231,7 @@ Test(weak_report, the_first_screen_leaves_out_rows_and_kinds_but_cuts_no_text)
     }
     cr_expect_eq(count_of(screen(), findings[0].title), 3 + CS_WEAK_KINDS);
     has(screen(), "Single failures (3 of 6)");
-    has(screen(), "fire; theft; flood; and 2 more kinds (see --details)");
+    lacks(screen(), "fire");
     has(details(), "fire; theft; flood; war; mice.");
 }
 

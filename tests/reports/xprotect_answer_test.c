@@ -152,16 +152,13 @@ Test(answer, of_many_outages_the_longest_and_the_one_that_lasts_are_shown)
                   "Test and result\n"
                   "  Test procedure\n"
                   "  (1) 00:00:01  M crashes\n"
+                  "  Verification\n"
+                  "\n"
+                  "Outages by component\n"
                   "  Services affected when M crashes\n"
                   "  Component  Total  Outages  Longest  When\n"
-                  "  Log in       1 s        5    0.5 s  00:00:01\xe2\x80\x93"
-                  "00:00:01; "
-                  "00:00:04\xe2\x80\x93"
-                  "00:00:05; from 00:00:05 until the end of the run; and 2 more\n"
-                  "  Result\n"
-                  "  Impact       Log-in is still unavailable after 0.2 s, when the run ends.\n"
-                  "  Final state  Still unavailable: Log in\n"
-                  "  Verification\n");
+                  "  Log in       1 s        5    0.5 s  00:00:01–00:00:01; 00:00:04–00:00:05; "
+                  "from 00:00:05 until the end of the run; and 2 more\n");
 }
 
 Test(answer, the_last_reason_is_told_where_it_is_not_the_first)
@@ -173,17 +170,15 @@ Test(answer, the_last_reason_is_told_where_it_is_not_the_first)
         "  Test procedure\n"
         "  (1) 00:00:10  Role M is moved to another node (Move-ClusterGroup)\n"
         "  (2) 00:13:20  The address of \"Event Server\" under Registered Services is changed\n"
+        "  Verification\n"
+        "\n"
+        "Outages by component\n"
         "  Services affected when role M is moved to another node\n"
         "  Component     Duration  When\n"
-        "  Events     13 min 10 s  00:00:10\xe2\x80\x93"
-        "00:13:20\n"
+        "  Events     13 min 10 s  00:00:10–00:13:20\n"
         "  API        14 min 50 s  from 00:00:10 until the end of the run: its address does not "
         "lead to it\n"
-        "  Logging    14 min 50 s  from 00:00:10 until the end of the run\n"
-        "  Result\n"
-        "  Impact       API is still unavailable after 14 min 50 s, when the run ends.\n"
-        "  Final state  Still unavailable: API, Logging\n"
-        "  Verification\n");
+        "  Logging    14 min 50 s  from 00:00:10 until the end of the run\n");
 }
 
 Test(people, a_reason_that_changes_neither_opens_nor_closes_an_outage)
@@ -265,15 +260,23 @@ Test(answer, two_management_servers_and_actions_that_changed_nothing_are_told)
         "Test and result\n"
         "  Test procedure\n"
         "  (1) 00:00:01  The Server Configurator is run on N1 (http://M)\n"
+        "  Verification\n"
         "  Important\n"
         "  Two Management Servers were active at the same time, from 00:00:02.000 to "
         "00:00:03.000.\n"
         "  Two Management Servers were active at the same time, from 00:00:04.000 to the end of "
         "the run (00:00:09.000).\n"
-        "  Verification\n");
+        "  On N1, the Server Configurator gives up: the cluster started a service that the Server "
+        "Configurator had stopped.\n"
+        "\n"
+        "Outages by component\n"
+        "  XProtect components stopped or waiting when the Server Configurator is run on N1\n"
+        "  Component  Total  Outages  Longest  When\n"
+        "  M          7.5 s        2      6 s  00:00:01–00:00:03; from 00:00:03 until the end of "
+        "the run\n");
 }
 
-Test(answer, a_role_that_was_never_out_is_so_in_the_clusters_view)
+Test(answer, a_role_that_was_never_out_has_no_row)
 {
     static const struct cs_record records[] = {
         BEGIN(),
@@ -286,36 +289,23 @@ Test(answer, a_role_that_was_never_out_is_so_in_the_clusters_view)
         STOPS(1000, 0, "client/Log in", "away"),
         END(2000),
     };
-    static const char *const wants[] = {
-        "\n"
-        "Test and result\n"
-        "  Test procedure\n"
-        "  The run has no actions.\n"
-        "  No role or service was interrupted.\n"
-        "  Result\n"
-        "  Not affected  Log in\n"
-        "  Verification\n",
-        "\n"
-        "Test and result\n"
-        "  Test procedure\n"
-        "  The run has no actions.\n"
-        "  Services affected: Log in: unavailable (away)\n"
-        "  Component  Duration  When\n"
-        "  Log in          0 s  from 00:00:01 until the end of the run\n"
-        "  Result\n"
-        "  Impact       Log-in is still unavailable after 0 s, when the run ends.\n"
-        "  Final state  Still unavailable: Log in\n"
-        "  Verification\n"};
-    for (size_t i = 0; i < CS_LEN(wants); i++) {
-        struct cs_arena *arena = cs_arena_new(1 << 26);
-        struct cs_story *story = story_of(arena, records, CS_LEN(records) - 2 + i);
-        struct cs_text out = {0};
-        struct cs_paper paper = paper_of(&out, 80);
-        print_section(&paper, story, &nothing_judged, cs_doc_test_section);
-        cr_expect_str_eq(out.bytes, wants[i]);
-        cs_text_free(&out);
-        cs_arena_free(arena);
-    }
+    expect_people(records, CS_LEN(records) - 2,
+                  "\n"
+                  "Test and result\n"
+                  "  Test procedure\n"
+                  "  The run has no actions.\n"
+                  "  Verification\n");
+    expect_people(records, CS_LEN(records) - 1,
+                  "\n"
+                  "Test and result\n"
+                  "  Test procedure\n"
+                  "  The run has no actions.\n"
+                  "  Verification\n"
+                  "\n"
+                  "Outages by component\n"
+                  "  Services affected: Log in: unavailable (away)\n"
+                  "  Component  Duration  When\n"
+                  "  Log in          0 s  from 00:00:01 until the end of the run\n");
 }
 
 Test(verdicts, a_time_is_told_once_and_an_id_in_one_piece)

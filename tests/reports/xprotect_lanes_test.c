@@ -398,22 +398,16 @@ Test(answer, a_role_that_the_cluster_gave_up_is_told)
         "Test and result\n"
         "  Test procedure\n"
         "  The run has no actions.\n"
-        "  No role or service was interrupted.\n"
-        "  Result\n"
-        "  Not affected  Log in\n"
+        "  Verification\n"
         "  Important\n"
-        "  00:00:02.000 R: the cluster stopped trying after 2 failovers (FailoverThreshold: 2 in "
-        "6 hours). It does not retry: a manual start is necessary as soon as the fault is fixed.\n"
-        "  Verification\n");
+        "  00:00:02.000 R: the cluster stopped trying after 2 failovers (FailoverThreshold: 2 in 6 "
+        "hours). It does not retry: a manual start is necessary as soon as the fault is fixed.\n");
     records[CS_LEN(records) - 2].to = "allowed";
     expect_people(records, CS_LEN(records),
                   "\n"
                   "Test and result\n"
                   "  Test procedure\n"
                   "  The run has no actions.\n"
-                  "  No role or service was interrupted.\n"
-                  "  Result\n"
-                  "  Not affected  Log in\n"
                   "  Verification\n");
 }
 
@@ -472,6 +466,10 @@ Test(outages, parts_that_people_miss_and_parts_that_they_do_not)
         out.bytes,
         "\n"
         "Outages by component\n"
+        "  Services affected: Log in: unavailable (away)\n"
+        "  Component  Duration  When\n"
+        "  Log in          2 s  00:00:01–00:00:03\n"
+        "\n"
         "  XProtect components stopped or waiting: OPS on O Running -> Waiting (a dependency is "
         "unavailable)\n"
         "  Component             Duration  When\n"

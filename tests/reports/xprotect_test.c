@@ -38,67 +38,32 @@ Test(people, a_client_a_database_and_a_component_are_out_for_as_long_as_the_trac
     cs_arena_free(arena);
 }
 
-Test(people, the_answer_says_who_went_without_what_and_what_was_never_out)
+Test(people, each_cause_is_told_once_and_what_was_lost_or_logged_stands_in_the_answer)
 {
-    struct cs_arena *arena = cs_arena_new(1 << 26);
-    struct cs_story *story = story_of(arena, failover, CS_LEN(failover));
-    struct cs_text out = {0};
-    struct cs_paper paper = paper_of(&out, 80);
-    print_section(&paper, story, &nothing_judged, cs_doc_test_section);
-    cr_expect_str_eq(
-        out.bytes,
+    expect_people(
+        twice, CS_LEN(twice),
         "\n"
         "Test and result\n"
         "  Test procedure\n"
-        "  (1) 00:00:10  N1 loses power\n"
-        "  Services affected when N1 loses power\n"
-        "  Component  Duration  When\n"
-        "  Log in         30 s  00:00:10\xe2\x80\x93"
-        "00:00:40\n"
-        "  Result\n"
-        "  Impact         Nobody can log in for 30 s. Recording continues.\n"
-        "  Longest phase  Detection, 20 s: node N2 detects that its connection to N1 is\n"
-        "                 closed\n"
-        "  Not affected   Recording on REC1, Live and playback (users already logged in)\n"
-        "  Sessions       Live and playback (users already logged in; a session lasts\n"
-        "                 4 h, assumed; new log-ins were not possible)\n"
-        "  Final state    All services recovered automatically\n"
-        "  Verification\n");
-    cs_text_free(&out);
-    cs_arena_free(arena);
-}
-
-Test(people, each_cause_is_told_once_and_what_was_lost_or_logged_stands_in_the_answer)
-{
-    struct cs_arena *arena = cs_arena_new(1 << 26);
-    struct cs_story *story = story_of(arena, twice, CS_LEN(twice));
-    struct cs_text out = {0};
-    struct cs_paper paper = paper_of(&out, 100);
-    print_section(&paper, story, &nothing_judged, cs_doc_test_section);
-    cr_expect_str_eq(
-        out.bytes, "\n"
-                   "Test and result\n"
-                   "  Test procedure\n"
-                   "  (1) 00:00:01  The certificate is removed from N2\n"
-                   "  (2) 00:00:05  Database Surveillance is restored from its last backup "
-                   "(Restore-SqlDatabase)\n"
-                   "  Services affected\n"
-                   "  Component  Total  Outages  Longest  When, and trigger\n"
-                   "  Log in       5 s        2      4 s  00:00:01\xe2\x80\x93"
-                   "00:00:02\xc2\xa0(1); from 00:00:05 until the end of the\n"
-                   "                                      run\xc2\xa0(2)\n"
-                   "  API        0.4 s        1    0.4 s  00:00:00\xe2\x80\x93"
-                   "00:00:00: from the start\n"
-                   "  Result\n"
-                   "  Impact       Log-in is still unavailable after 4 s, when the run ends.\n"
-                   "  Final state  Still unavailable: Log in\n"
-                   "  Important\n"
-                   "  00:00:01.500 Idp.log on N2: Keyset does not exist [guide, page 23].\n"
-                   "  00:00:06.000 Data loss: 3 h 12 min of Surveillance, since the last backup.\n"
-                   "  00:00:06.000 Data loss: all of Surveillance.\n"
-                   "  Verification\n");
-    cs_text_free(&out);
-    cs_arena_free(arena);
+        "  (1) 00:00:01  The certificate is removed from N2\n"
+        "  (2) 00:00:05  Database Surveillance is restored from its last backup "
+        "(Restore-SqlDatabase)\n"
+        "  Verification\n"
+        "  Important\n"
+        "  00:00:01.500 Idp.log on N2: Keyset does not exist [guide, page 23].\n"
+        "  00:00:06.000 Data loss: 3 h 12 min of Surveillance, since the last backup.\n"
+        "  00:00:06.000 Data loss: all of Surveillance.\n"
+        "\n"
+        "Outages by component\n"
+        "  Services affected\n"
+        "  Component  Total  Outages  Longest  When, and trigger\n"
+        "  Log in       5 s        2      4 s  00:00:01–00:00:02\u00a0(1); from 00:00:05 "
+        "until the end of the run\u00a0(2)\n"
+        "  API        0.4 s        1    0.4 s  00:00:00–00:00:00: from the start\n"
+        "\n"
+        "  Databases unavailable when database Surveillance is restored from its last backup\n"
+        "  Component     Duration  When\n"
+        "  Surveillance       4 s  from 00:00:05 until the end of the run\n");
 }
 
 Test(people, a_component_is_away_while_none_of_its_copies_does_its_work)
@@ -111,6 +76,10 @@ Test(people, a_component_is_away_while_none_of_its_copies_does_its_work)
     cr_expect_str_eq(out.bytes,
                      "\n"
                      "Outages by component\n"
+                     "  Services affected when N1 loses power\n"
+                     "  Component  Duration  When\n"
+                     "  Log in         30 s  00:00:10–00:00:40\n"
+                     "\n"
                      "  Roles and services affected when N1 loses power\n"
                      "  Component     Duration  When\n"
                      "  role SQL          25 s  00:00:10\xe2\x80\x93"

@@ -65,7 +65,7 @@ void cs_tell_way_summary(struct cs_document *document,
     static const enum cs_way_aspect outages[] = {CS_ASPECT_TARGETS, CS_ASPECT_DOWNTIME,
                                                  CS_ASPECT_RANGE, CS_ASPECT_PATCHING};
     static const enum cs_way_aspect costs[] = {CS_ASPECT_PRICE, CS_ASPECT_COUNT, CS_ASPECT_EDITION,
-                                               CS_ASPECT_CHANGES, CS_ASPECT_CAUSE};
+                                               CS_ASPECT_CAUSE};
     const struct cs_architectures *all = comparison->architectures;
     const char *notes[CS_WAY_NOTES];
     cs_tell_optional(document, CS_INK_PLAIN, cs_say_way_certainty(document, all));

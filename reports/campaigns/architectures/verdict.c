@@ -38,7 +38,6 @@ const char *cs_say_way_headline(const struct cs_document *words, const struct cs
     const enum cs_fixed_text keep = all->choice->n_improvements > 0 ? CS_T_WAYS_KEEP_CHANGED
                                                                     : CS_T_WAYS_KEEP;
     const char *text = CS_SAID(words, all->choice->is_present ? keep : CS_T_WAYS_CHOOSE,
-                               {"count", cs_doc_number(words, all->choice->n_improvements)},
                                {"name", cs_say_way(words, all->choice)});
     return all->choice->chance >= CS_CLEAR_CHOICE
                ? text
@@ -131,12 +130,6 @@ const char *cs_say_way_reason(const struct cs_document *words, const struct cs_a
                        CS_SAID(words, CS_T_WAYS_LACKS_PRICE, {"name", name},
                                {"list", add_unpriced(words, NULL, all->unpriced)}));
     }
-    if (choice->is_present && all->as_designed != NULL &&
-        !cs_same_text(choice->edition, all->as_designed->edition)) {
-        text = cs_join(words, text, " ",
-                       CS_SAID(words, CS_T_WAYS_OTHER_EDITION, {"name", choice->edition},
-                               {"other", all->as_designed->edition}));
-    }
     if (all->ceiling.cents > 0 && all->ceiling.cents > all->budget->cents) {
         text = cs_join(words, text, " ",
                        CS_SAID(words, CS_T_WAYS_CEILING, {"budget", all->budget->text},
@@ -184,8 +177,8 @@ const char *cs_say_way_certainty(const struct cs_document *words,
                                    : CS_SAID(words, CS_T_WAYS_CHANCE,
                                              {"cases", cs_say_cases(words, all->choice->chance)}));
     for (const struct cs_way *way = all->ways; way < all->ways + all->n_ways; way++) {
-        text = cs_join(words, text, " ",
-                       cs_is_way_rival(all, way) ? cs_say_way_rival(words, way) : NULL);
+        const bool is_close = all->choice->chance < CS_CLEAR_CHOICE && cs_is_way_rival(all, way);
+        text = cs_join(words, text, " ", is_close ? cs_say_way_rival(words, way) : NULL);
     }
     return cs_join(
         words, text, " ",

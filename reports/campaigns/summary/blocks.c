@@ -41,7 +41,10 @@ void cs_tell_target_rows(struct cs_document *document, const struct cs_target_ro
         cs_tell_cell(document, row->name);
         cs_tell_cell(document, row->target);
         for (size_t side = 0; side < designs; side++) {
-            cs_doc_add(document, row->results[side], cs_standing_ink(row->standings[side]), 0);
+            const char *result = row->results[side];
+            cs_doc_add(document,
+                       result[0] != '\0' ? result : cs_doc_fixed(document, CS_T_FRONT_NO_TARGET),
+                       cs_standing_ink(row->standings[side]), 0);
         }
     }
     cs_tell_optional(document, CS_INK_FAINT, rows->left_out);
@@ -49,13 +52,17 @@ void cs_tell_target_rows(struct cs_document *document, const struct cs_target_ro
 
 /* ---- Comparisons ---- */
 
-/* The effect of the choice is left to the conclusion, which has the same figures. */
+/* The effect of the choice is left to the verdict, which has the same figures. */
 void cs_tell_recommendations(struct cs_document *document,
                              const struct cs_comparison_summary *summary)
 {
     for (size_t i = 0; i < summary->n_recommendations; i++) {
         const struct cs_sizing_recommendation *one = &summary->recommendations[i];
         const char *text = i == 0 ? one->note : one->effect;
+        if (i == 0 && summary->close.has_third) { /* the headline has the title */
+            cs_doc_text(document, CS_INK_PLAIN, text);
+            continue;
+        }
         cs_doc_text(document, i == 0 ? CS_INK_BOLD : CS_INK_PLAIN,
                     cs_arena_printf(document->arena, "%s.%s%s", one->title,
                                     text[0] == '\0' ? "" : " ", text));

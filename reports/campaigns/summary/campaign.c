@@ -1,41 +1,13 @@
 /* The summary of a campaign. */
-#include <math.h>
-#include <string.h>
-
 #include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/parts.h"
 
-/* How long a typical outage lasts, and a rare one: the downtime of a year does not come at once. */
-static const char *say_lengths(const struct cs_document *words,
-                               const struct cs_sizing_service *service)
-{
-    enum { MILLION = 1000000 };
-    struct cs_arena *arena = words->arena;
-    const char *median = cs_say_span(arena, (double)service->quantiles[0].us);
-    if (service->seen == 1) {
-        return CS_SAID(words, CS_T_SIZE_FIRST_LENGTH_ONE, {"span", median});
-    }
-    for (size_t q = CS_SIZING_QUANTILES - 1; q > 0; q--) {
-        const char *rare = cs_say_span(arena, (double)service->quantiles[q].us);
-        const char *count = cs_say_whole(arena, MILLION / (MILLION - cs_sizing_ppm[q]));
-        if (service->quantiles[q].high_us < INT64_MAX) {
-            return strcmp(median, rare) == 0
-                       ? CS_SAID(words, CS_T_SIZE_FIRST_LENGTH, {"span", median})
-                       : CS_SAID(words, CS_T_SIZE_FIRST_LENGTHS, {"median", median},
-                                 {"count", count}, {"rare", rare});
-        }
-    }
-    return CS_SAID(words, CS_T_SIZE_FIRST_LENGTHS_FEW, {"median", median},
-                   {"longest", cs_say_span(arena, (double)service->longest_us)});
-}
-
-/* Whether the downtime includes planned maintenance, and how much of it. */
+/* That the downtime has no planned maintenance; NULL if it has (see say_planned). */
 static const char *say_maintenance(const struct cs_document *words, const struct cs_sizing *sizing,
                                    const struct cs_sizing_service *service)
 {
     if (service->planned_outages > 0) {
-        return CS_SAID(words, CS_T_SIZE_FIRST_PLANNED,
-                       {"span", cs_say_roughly(words->arena, (double)service->planned_us)});
+        return NULL;
     }
     bool is_updated = cs_has_planned(&sizing, 1);
     if (is_updated && cs_sizing_importance_of(service) == CS_SERVICE_RECORDING) {
@@ -45,25 +17,19 @@ static const char *say_maintenance(const struct cs_document *words, const struct
                         is_updated ? CS_T_SIZE_FIRST_PLANNED_NONE : CS_T_SIZE_FIRST_UNPLANNED);
 }
 
-static const char *say_statistics(const struct cs_document *words,
-                                  const struct cs_campaign_summary *summary)
+/* What the downtime includes, and how exact it is. */
+static const char *say_statistics(const struct cs_document *words, const struct cs_sizing *sizing,
+                                  const struct cs_sizing_service *service)
 {
-    const struct cs_sizing *sizing = summary->sizing;
-    const struct cs_sizing_service *service = summary->service;
+    const struct cs_sizing_sensitivity *range = &service->sensitivity;
     const char *text = NULL;
-    if (service->seen > 0 && service->downtime_us.known) {
-        const struct cs_said span = cs_say_spans(words->arena, &service->downtime_us);
-        /* without targets, the verdict has the range */
-        bool has_range = summary->n_targets > 0 && service == cs_sizing_headline(sizing);
-        const struct cs_sizing_sensitivity *range = &service->sensitivity;
-        /* Beside a range ten times as wide, the interval would only feign precision. */
-        if (10 * (service->downtime_us.high - service->downtime_us.low) >
+    /* Beside a range ten times as wide, the interval would only feign precision. */
+    if (service->seen > 0 && service->downtime_us.known &&
+        10 * (service->downtime_us.high - service->downtime_us.low) >
             range->doubt_high_us - range->doubt_low_us) {
-            text = CS_SAID(words, CS_T_SIZE_FIRST_INTERVAL, {"level", cs_say_level(words, sizing)},
-                           {"low", span.low}, {"high", span.high});
-        }
-        text = cs_join(words, has_range ? cs_say_doubt_range(words, sizing) : NULL, " ", text);
-        text = cs_join(words, text, " ", say_lengths(words, service));
+        const struct cs_said span = cs_say_spans(words->arena, &service->downtime_us);
+        text = CS_SAID(words, CS_T_SIZE_FIRST_INTERVAL, {"level", cs_say_level(words, sizing)},
+                       {"low", span.low}, {"high", span.high});
     }
     if (sizing->n_unrated > 0 && service->planned_outages == 0 && !cs_has_planned(&sizing, 1)) {
         return cs_join(words, text, " ", cs_doc_fixed(words, CS_T_SIZE_FIRST_UNPLANNED_UNRATED));
@@ -80,18 +46,17 @@ static double downtime_of(const struct cs_sizing_service *server)
 }
 
 /* The downtime of the average camera, and which cameras have the most. NULL: none are counted, or
- * the row of recording holds for each. */
+ * the row of recording holds for the average one, too. */
 static const char *say_cameras(const struct cs_document *words, const struct cs_sizing *sizing)
 {
     const struct cs_sizing *full = sizing->full != NULL ? sizing->full : sizing;
     uint64_t total = 0, of_worst = 0;
-    double sum = 0, most = 0, least = INFINITY;
+    double sum = 0, most = 0;
     const char *area = NULL;
     for (size_t i = 0; i < full->n_services; i++) {
         const struct cs_sizing_service *it = &full->services[i];
         total += (uint64_t)it->cameras;
         sum += it->cameras * downtime_of(it);
-        least = it->cameras > 0 ? fmin(least, downtime_of(it)) : least;
         if (it->cameras > 0 && downtime_of(it) >= most) {
             of_worst = downtime_of(it) > most ? 0 : of_worst;
             area = of_worst == 0 || cs_same_text(area, it->area) ? it->area : NULL;
@@ -99,7 +64,7 @@ static const char *say_cameras(const struct cs_document *words, const struct cs_
             most = downtime_of(it);
         }
     }
-    if (most <= 1.02 * least) { /* assumed: such a difference is noise */
+    if (most * (double)total <= 1.1 * sum) { /* assumed: a tenth is no news */
         return NULL;
     }
     const char *count = cs_say_whole(words->arena, total);
@@ -143,7 +108,7 @@ const struct cs_campaign_summary *cs_summarize_campaign(const struct cs_document
     const struct cs_sizing_service *const services[2] = {summary->service, summary->service};
     struct cs_document draft = cs_draft(words);
     summary->cameras = say_cameras(words, sizing);
-    summary->statistics = say_statistics(words, summary);
+    summary->statistics = say_statistics(words, sizing, summary->service);
     summary->unit = cs_say_unit(words, &sizing, 1);
     summary->services = cs_campaign_services(words, sizing, summary->service);
     for (size_t i = 0; i < summary->services.count; i++) {

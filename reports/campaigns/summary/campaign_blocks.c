@@ -11,66 +11,49 @@ static bool has_target(const struct cs_service_row *row)
     return row->standing != CS_STANDING_NONE && !row->is_rest;
 }
 
-static void tell_against_targets(struct cs_document *document, const struct cs_service_rows *rows)
+/* With targets for the availability, they take the place of that figure. A screen has the range
+ * in its verdict. */
+static void tell_downtimes(struct cs_document *document, const struct cs_service_rows *rows,
+                           bool has_targets)
 {
-    const struct cs_column columns[] = {
+    struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 4},
-        {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_END, 0},
-        {cs_doc_fixed(document, CS_T_FRONT_RESULT), CS_ALIGN_START, document->is_screen ? 4 : 0},
+        {cs_doc_fixed(document, has_targets ? CS_T_TARGET : CS_T_SIZE_AVAILABLE), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_SIZE_OUTAGES_YEAR), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_FRONT_90), CS_ALIGN_START, 4}};
+    if (has_targets) {
+        columns[3] = (struct cs_column){cs_doc_fixed(document, CS_T_FRONT_RESULT), CS_ALIGN_START,
+                                        3};
+    }
     double most = 0;
-    for (size_t i = 0; i < rows->count; i++) {
-        const struct cs_sizing_service *service = rows->list[i].services[0];
+    for (const struct cs_service_row *row = rows->list; row < rows->list + rows->count; row++) {
+        const struct cs_sizing_service *service = row->services[0];
         most = fmax(most, fmax(service->downtime_us.value, service->sensitivity.doubt_high_us));
-        if (has_target(&rows->list[i])) {
-            most = fmax(most, cs_allowed_downtime(service));
-        }
+        most = fmax(most, has_target(row) ? cs_allowed_downtime(service) : 0);
     }
     const struct cs_downtime_scale scale = cs_downtime_scale_to(document->arena, most);
     cs_doc_table(document, NULL, columns, CS_LEN(columns) - document->is_screen);
     cs_doc_set_ticks(document, scale.ticks, scale.count);
-    for (size_t i = 0; i < rows->count; i++) {
-        const struct cs_service_row *row = &rows->list[i];
-        enum cs_ink ink = row->standing == CS_STANDING_MISSED ? CS_INK_BOLD : CS_INK_PLAIN;
+    for (const struct cs_service_row *row = rows->list; row < rows->list + rows->count; row++) {
+        const struct cs_sizing_service *service = row->services[0];
+        const enum cs_ink ink = row->standing == CS_STANDING_MISSED ? CS_INK_BOLD : CS_INK_PLAIN;
+        const char *target = has_target(row)
+                                 ? cs_say_target(document->arena, service->target.availability)
+                                 : "";
         cs_doc_add(document, row->name, ink, 0);
-        cs_doc_add(document,
-                   has_target(row)
-                       ? cs_say_target(document->arena, row->services[0]->target.availability)
-                       : "",
-                   ink, 0);
         cs_doc_add(document, row->downtimes[0], CS_INK_BOLD, 0);
-        const char *range = cs_say_plausible(document, row->services[0]);
-        struct cs_gauge gauge = cs_range_gauge(&scale, row->services[0]);
-        gauge.target = has_target(row) ? gauge.target : -1;
-        cs_doc_add(document, row->result, cs_standing_ink(row->standing), 0);
+        cs_doc_add(document, has_targets ? target : row->availability, ink, 0);
+        cs_doc_add(document, has_targets ? row->result : row->outages,
+                   cs_standing_ink(row->standing), 0);
         if (!document->is_screen) {
-            cs_tell_cell(document, range == NULL ? "" : range);
+            struct cs_gauge gauge = cs_range_gauge(&scale, service);
+            gauge.target = has_target(row) ? gauge.target : -1;
+            cs_tell_cell(document, cs_say_plausible(document, service));
             cs_doc_set_gauge(document, &gauge);
         }
     }
-}
-
-static void tell_downtimes(struct cs_document *document, const struct cs_service_rows *rows)
-{
-    const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 3},
-        {cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_START, 4},
-        {cs_doc_fixed(document, CS_T_SIZE_AVAILABLE), CS_ALIGN_END, 0},
-        {cs_doc_fixed(document, CS_T_SIZE_OUTAGES_YEAR), CS_ALIGN_END, 0}};
-    double most = 1;
-    for (size_t i = 0; i < rows->count; i++) {
-        most = fmax(most, rows->list[i].services[0]->downtime_us.value);
-    }
-    cs_doc_table(document, NULL, columns, CS_LEN(columns));
-    for (size_t i = 0; i < rows->count; i++) {
-        const struct cs_service_row *row = &rows->list[i];
-        cs_tell_cell(document, row->name);
-        cs_tell_bar(document, row->downtimes[0], row->services[0]->downtime_us.value / most,
-                    CS_INK_BOLD);
-        cs_tell_cell(document, row->availability);
-        cs_tell_cell(document, row->outages);
-    }
+    cs_tell_range_legend(document, has_targets);
 }
 
 static void tell_services(struct cs_document *document, const struct cs_campaign_summary *summary)
@@ -79,12 +62,7 @@ static void tell_services(struct cs_document *document, const struct cs_campaign
                        summary->n_targets > 0 ? summary->score
                                               : cs_doc_fixed(document, CS_T_FRONT_SERVICES),
                        summary->unit);
-    if (summary->has_availability_target) {
-        tell_against_targets(document, &summary->services);
-        cs_tell_range_legend(document, true);
-    } else {
-        tell_downtimes(document, &summary->services);
-    }
+    tell_downtimes(document, &summary->services, summary->has_availability_target);
     cs_tell_optional(document, CS_INK_PLAIN, summary->cameras);
     cs_tell_optional(document, CS_INK_FAINT, summary->planned);
     if (summary->limits.count > 0) {

@@ -165,7 +165,6 @@ static const char *say_headline(const struct cs_document *words, const struct cs
         words, headline_of(first), {"name", cs_service_label(words, service->subject)},
         {"span", cs_service_downtime(words, service)},
         {"target", cs_say_target(arena, target->availability)},
-        {"excess", cs_say_apart(arena, service->downtime_us.value, cs_allowed_downtime(service))},
         {"limit", cs_say_span(arena, (double)cs_limit_of(service, first->kind))},
         {"failure", say_type(first->kind)},
         {"share", cs_say_share(arena, cs_longer_share(service))},
@@ -193,21 +192,14 @@ static const char *say_few(const struct cs_document *words, const struct cs_sizi
                    {"years", cs_say_simulated_years(words->arena, sizing->years)});
 }
 
-/* The downtime, where the headline doesn't have it. */
-static const char *say_downtime(const struct cs_document *words, const struct target *first)
+/* Of a service without any outage. */
+static const char *say_bound(const struct cs_document *words,
+                             const struct cs_sizing_service *service)
 {
-    const struct cs_sizing_service *service = first->service;
-    enum cs_fixed_text headline = headline_of(first);
-    if (service->seen == 0) {
-        return !service->downtime_us.known
-                   ? cs_doc_fixed(words, CS_T_FRONT_NO_BOUND)
-                   : CS_SAID(words, CS_T_FRONT_BOUND,
-                             {"span", cs_say_span_above(words->arena, service->downtime_us.high)});
-    }
-    return headline == CS_T_FRONT_DOWN || headline == CS_T_FRONT_MEETS ||
-                   headline == CS_T_FRONT_CLOSE
-               ? NULL
-               : CS_SAID(words, CS_T_FRONT_HAS, {"span", cs_service_downtime(words, service)});
+    return !service->downtime_us.known
+               ? cs_doc_fixed(words, CS_T_FRONT_NO_BOUND)
+               : CS_SAID(words, CS_T_FRONT_BOUND,
+                         {"span", cs_say_span_above(words->arena, service->downtime_us.high)});
 }
 
 /* So many more years, to two digits: the rest is random. */
@@ -234,41 +226,30 @@ static const char *say_condition(const struct cs_document *words, const struct s
                    {"cases", cs_say_cases(words, service->target.chance)});
 }
 
-/* Without targets: how sure the downtime is. */
-static const char *say_range(const struct cs_document *words, const struct cs_sizing *sizing,
-                             const struct cs_sizing_service *service)
+/* The downtime of the headline as availability, and how sure it is; NULL if that has none. */
+static const char *say_range(const struct cs_document *words, const struct target *first)
 {
-    const char *availability = CS_SAID(words, CS_T_FRONT_AVAILABILITY,
-                                       {"share", cs_service_availability(words, service)});
-    return cs_join(words, availability, " ", cs_say_doubt_range(words, sizing));
-}
-
-const char *cs_say_doubt_range(const struct cs_document *words, const struct cs_sizing *sizing)
-{
-    return !(sizing->doubt_high_us > 0)
-               ? NULL
-               : CS_SAID(
-                     words, CS_T_FRONT_RANGE,
-                     {"range", cs_say_range(words, sizing->doubt_low_us, sizing->doubt_high_us)});
+    if (first->kind != CS_SIZING_AVAILABILITY) {
+        return NULL;
+    }
+    const char *range = cs_say_plausible(words, first->service);
+    return cs_join(words,
+                   CS_SAID(words, CS_T_FRONT_AVAILABILITY,
+                           {"share", cs_service_availability(words, first->service)}),
+                   " ", range == NULL ? NULL : CS_SAID(words, CS_T_FRONT_RANGE, {"range", range}));
 }
 
 static const char *say_sentences(const struct cs_document *words, const struct cs_sizing *sizing,
                                  const struct score *score)
 {
     const struct cs_sizing_service *service = score->first.service;
+    const bool has_score = score->total > 1 && words->is_screen; /* else it is a heading */
     const char *sentences[] = {
         say_few(words, sizing, &score->first),
-
-        say_downtime(words, &score->first),
-        score->total == 0 && service->seen > 0 ? say_range(words, sizing, service) : NULL,
+        service->seen == 0 ? say_bound(words, service) : say_range(words, &score->first),
         say_more_years(words, &score->first),
         say_condition(words, score),
-        score->total > 1 && words->is_screen /* else it is a heading */ ? CS_SAID(
-                                                                              words, CS_T_SENTENCE,
-                                                                              {"text",
-                                                                               say_score(words,
-                                                                                         score)})
-                                                                        : NULL,
+        has_score ? CS_SAID(words, CS_T_SENTENCE, {"text", say_score(words, score)}) : NULL,
         service->seen > 0 && !service->downtime_us.known ? cs_doc_fixed(words, CS_T_SIZE_ONE)
                                                          : NULL};
     const char *text = NULL;

@@ -6,7 +6,7 @@
 #include "reports/campaigns/summary/ranges.h"
 
 enum {
-    MOST_CAUSES = 5,  /* with a row of their own */
+    MOST_CAUSES = 4,  /* with a row of their own */
     MANY_FAILURES = 8 /* more of one kind, as on 64 nodes, share a row */
 };
 
@@ -191,9 +191,9 @@ struct cs_cause_rows cs_select_causes(const struct cs_document *words,
     }
     for (size_t i = 0; i < rows.count; i++) {
         struct cs_cause_row *row = &rows.list[i];
-        bool others = i + 1 == rows.count && rows.count < all;
-        row->title = others ? cs_doc_fixed(words, CS_T_FRONT_OTHER_CAUSES) : causes[i].title;
-        row->period = others || !(causes[i].rate > 0)
+        row->is_rest = i + 1 == rows.count && rows.count < all;
+        row->title = row->is_rest ? cs_doc_fixed(words, CS_T_FRONT_OTHER_CAUSES) : causes[i].title;
+        row->period = row->is_rest || !(causes[i].rate > 0)
                           ? ""
                           : cs_say_length(arena, words->cover->language,
                                           (double)CS_YEAR / causes[i].rate);
@@ -202,6 +202,14 @@ struct cs_cause_rows cs_select_causes(const struct cs_document *words,
         row->parts[1] = (double)us[1][i] / most;
     }
     return rows;
+}
+
+const char *cs_say_main_difference(const struct cs_document *words,
+                                   const struct cs_cause_rows *by_change)
+{
+    return by_change->count == 0 || by_change->list->is_rest
+               ? NULL
+               : CS_SAID(words, CS_T_SIZE_MAIN_DIFFERENCE, {"name", by_change->list->title});
 }
 
 struct cs_main_cause cs_main_cause_of(const struct cs_document *words,

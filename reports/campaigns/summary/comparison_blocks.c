@@ -37,7 +37,7 @@ static void tell_designs(struct cs_document *document, const struct cs_compariso
         {summary->name, CS_ALIGN_START, 3},
         {CS_SAID(document, CS_T_FRONT_AGAINST, {"letter", summary->pair.letters[0]}), CS_ALIGN_END,
          0},
-        {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, document->is_screen ? 4 : 0}};
+        {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, 0}};
     bool targets = false;
     double most = 1;
     for (size_t i = 0; i < summary->n_designs; i++) {
@@ -86,11 +86,8 @@ static void tell_services(struct cs_document *document, const struct cs_comparis
     }
     const struct cs_downtime_scale scale = cs_downtime_scale_to(document->arena, most);
     cs_summary_section(document, "services", cs_doc_fixed(document, CS_T_FRONT_SERVICES),
-                       document->is_screen
-                           ? summary->unit
-                           : CS_SAID(document, CS_T_FRONT_DOTS, {"unit", summary->unit},
-                                     {"one", pair->letters[0]}, {"other", pair->letters[1]}));
-    cs_doc_table(document, NULL, columns, CS_LEN(columns) - document->is_screen);
+                       summary->unit);
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
     cs_doc_set_ticks(document, scale.ticks, scale.count);
     for (size_t i = 0; i < rows->count; i++) {
         const struct cs_service_row *row = &rows->list[i];
@@ -103,11 +100,11 @@ static void tell_services(struct cs_document *document, const struct cs_comparis
         cs_tell_cell(document, row->downtimes[1]);
         cs_doc_add(document, row->difference,
                    cs_is_significant(row->means) ? CS_INK_BOLD : CS_INK_FAINT, 0);
-        if (!document->is_screen) {
-            cs_tell_cell(document, "");
-            cs_doc_set_gauge(document, &gauge);
-        }
+        cs_tell_cell(document, "");
+        cs_doc_set_gauge(document, &gauge);
     }
+    cs_doc_legend(document, CS_SAID(document, CS_T_FRONT_DOTS, {"one", pair->letters[0]},
+                                    {"other", pair->letters[1]}));
     cs_tell_optional(document, CS_INK_FAINT, summary->not_compared);
 }
 
@@ -171,9 +168,6 @@ void cs_tell_comparison_verdict(struct cs_document *document,
                                 const struct cs_comparison_summary *summary)
 {
     cs_doc_headline(document, CS_INK_BOLD, summary->verdict.headline, summary->verdict.sentence);
-    if (summary->is_compared && summary->pair.means != CS_MEANS_UNKNOWN) {
-        cs_doc_text(document, CS_INK_PLAIN, summary->conclusion); /* else the verdict has it */
-    }
     cs_tell_paragraphs(document, &summary->warnings);
 }
 
@@ -189,8 +183,8 @@ void cs_tell_comparison_summary(struct cs_document *document,
             cs_tell_cell(document, say_design(document, &summary->pair, side));
             cs_tell_cell(document, summary->pair.titles[side]);
         }
+        tell_services(document, summary);
     }
-    tell_services(document, summary);
     if (summary->targets.count > 0) {
         cs_doc_section(document, "targets", CS_T_TARGETS);
         cs_tell_target_rows(document, &summary->targets, summary->pair.letters);
@@ -205,7 +199,9 @@ void cs_tell_comparison_summary(struct cs_document *document,
 void cs_tell_comparison_reasons(struct cs_document *document,
                                 const struct cs_comparison_summary *summary)
 {
-    if (summary->n_designs == 2 && summary->n_facts > 0) {
+    if (summary->n_designs > 2) {
+        tell_services(document, summary);
+    } else if (summary->n_facts > 0) {
         tell_facts(document, summary);
     }
     tell_ranges(document, summary);

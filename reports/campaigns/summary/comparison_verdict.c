@@ -1,7 +1,4 @@
 /* The verdict on a comparison, and which design to choose. */
-#include <math.h>
-#include <string.h>
-
 #include "reports/campaigns/summary/ranges.h"
 #include "reports/campaigns/verdicts.h"
 
@@ -88,23 +85,8 @@ static const char *say_difference(const struct cs_document *words, const struct 
                                          pair->services[1]->downtime_us.value)});
 }
 
-/* Why there is no difference: what causes the downtime of both. */
-static const char *say_why_equal(const struct cs_document *words, const struct cs_pair *pair)
-{
-    const struct cs_main_cause first = cs_main_cause_of(words, pair->designs[0], pair->services[0]);
-    const struct cs_main_cause other = cs_main_cause_of(words, pair->designs[1], pair->services[1]);
-    if (first.title == NULL || other.title == NULL) {
-        return NULL;
-    }
-    return CS_SAID(words,
-                   strcmp(first.title, other.title) == 0 ? CS_T_SIZE_FIRST_SAME_CAUSE
-                                                         : CS_T_SIZE_FIRST_OTHER_CAUSES,
-                   {"one", pair->letters[0]}, {"other", pair->letters[1]}, {"first", first.title},
-                   {"second", other.title}, {"share", first.share}, {"rest", other.share});
-}
-
-static const char *say_dependencies(const struct cs_document *words,
-                                    const struct cs_comparison_summary *summary)
+static const char *say_chance(const struct cs_document *words,
+                              const struct cs_comparison_summary *summary)
 {
     const struct cs_close_call *close = &summary->close;
     if (close->lower != NULL) {
@@ -114,14 +96,9 @@ static const char *say_dependencies(const struct cs_document *words,
     if (!cs_is_significant(summary->pair.means) || own->sensitivity.cases == NULL) {
         return NULL;
     }
-    return cs_join(words,
-                   CS_SAID(words, CS_T_FRONT_LEAST_IN,
-                           {"letter", cs_design_letter(words->arena, summary->best)},
-                           {"cases", cs_say_cases(words, summary->chances[summary->best])}),
-                   " ",
-                   close->is_close
-                       ? CS_SAID(words, CS_T_FRONT_MEASURE, {"number", close->dependency.number})
-                       : NULL);
+    return CS_SAID(words, CS_T_FRONT_LEAST_IN,
+                   {"letter", cs_design_letter(words->arena, summary->best)},
+                   {"cases", cs_say_cases(words, summary->chances[summary->best])});
 }
 
 static bool is_uncertain(const struct cs_sizing *design, const char *subject)
@@ -137,31 +114,25 @@ static struct cs_sizing_verdict find_verdict(const struct cs_document *words,
     const struct cs_pair *pair = &summary->pair;
     const struct cs_sizing_comparison *comparison = pair->comparison;
     const struct cs_sizing_difference *asked = cs_verdicts_difference(comparison);
-
-    bool two = comparison->n_designs == 2;
-    bool is_tie = pair->means == CS_MEANS_UNCLEAR || pair->means == CS_MEANS_HARDLY;
-    const char *difference = say_difference(words, pair);
+    const bool is_tie = pair->means == CS_MEANS_UNCLEAR || pair->means == CS_MEANS_HARDLY;
     const struct cs_close_call *close = &summary->close;
-    const char *dependencies = say_dependencies(words, summary);
-    const bool explains_tie = is_tie && only == SIZE_MAX;
+    const char *difference = say_difference(words, pair);
+    const bool is_significant = cs_is_significant(pair->means);
+    const bool has_other_headline = close->has_third || only != SIZE_MAX;
     const char *sentences[] = {
         say_target_won(words, summary, 0),
         say_target_won(words, summary, 1),
-        close->has_third ? dependencies : NULL,
-        close->has_third ? difference : NULL,
-        pair->means == CS_MEANS_UNKNOWN ? summary->conclusion : NULL,
-        !two && pair->means == CS_MEANS_LESS
-            ? CS_SAID(words, CS_T_FRONT_BEST_OF,
-                      {"count", cs_say_whole(words->arena, comparison->n_designs)})
-            : NULL,
+        has_other_headline && is_significant ? difference : NULL,
+        is_significant ? cs_say_main_difference(words, &summary->causes) : summary->conclusion,
+        is_significant ? cs_say_compared_instead(words->arena, words->cover->language, comparison)
+                       : NULL,
         asked != pair->difference && only == SIZE_MAX &&
                 !cs_is_significant(cs_sizing_means_of(comparison, asked, pair->rival))
             ? CS_SAID(words, CS_T_FRONT_NO_DIFFERENCE,
                       {"name", cs_service_label(words, asked->subject)})
             : NULL,
-        two && explains_tie ? say_why_equal(words, pair) : NULL,
-        close->has_third ? NULL : dependencies,
-        explains_tie && !cs_has_planned(comparison->designs, comparison->n_designs)
+        say_chance(words, summary),
+        is_tie && only == SIZE_MAX && !cs_has_planned(comparison->designs, comparison->n_designs)
             ? cs_doc_fixed(words, CS_T_SIZE_FIRST_UNPLANNED)
             : NULL};
     struct cs_sizing_verdict verdict = {.headline = difference, .ink = CS_INK_BOLD};
@@ -286,25 +257,6 @@ static const char *add_prices(const struct cs_document *words,
     return note;
 }
 
-/* Highest for a service that has too much downtime; 0 for one that misses no target. */
-static int urgency_of(const struct cs_sizing_service *service)
-{
-    return (cs_target_standing(service, CS_SIZING_AVAILABILITY) == CS_STANDING_MISSED) +
-           (cs_worst_standing(service) == CS_STANDING_MISSED);
-}
-
-/* The compared service, unless another one is more urgent. */
-static const struct cs_sizing_service *find_to_improve(const struct cs_sizing *sizing,
-                                                       const char *compared)
-{
-    const struct cs_sizing_service *found = cs_sizing_find(sizing, compared);
-    for (size_t i = 0; i < sizing->n_services; i++) {
-        const struct cs_sizing_service *service = &sizing->services[i];
-        found = service->n_causes > 0 && urgency_of(service) > urgency_of(found) ? service : found;
-    }
-    return found;
-}
-
 static void recommend(const struct cs_document *words, struct cs_comparison_summary *summary,
                       bool by_targets)
 {
@@ -328,19 +280,6 @@ static void recommend(const struct cs_document *words, struct cs_comparison_summ
                     {"worst", dependency->cases[2].value},
                     {"high", dependency->cases[2].difference}),
             cs_doc_fixed(words, cs_way_to_measure(dependency->guess))};
-    }
-    size_t design = summary->choice == SIZE_MAX ? pair->rival : summary->choice;
-    const struct cs_sizing *sizing = pair->comparison->designs[design];
-    const struct cs_sizing_service *service = find_to_improve(sizing, pair->difference->subject);
-    const struct cs_main_cause cause = cs_main_cause_of(words, sizing, service);
-    if (cause.title != NULL) {
-        const char *letter = cs_design_letter(words->arena, design);
-        list[summary->n_recommendations++] = (struct cs_sizing_recommendation){
-            CS_SAID(words, CS_T_FRONT_IMPROVE, {"letter", letter}, {"cause", cause.title}),
-            CS_SAID(words,
-                    urgency_of(service) > 0 ? CS_T_FRONT_IMPROVE_MISSED : CS_T_FRONT_IMPROVE_SHARE,
-                    {"share", cause.share}, {"name", cs_service_label(words, service->subject)}),
-            ""};
     }
 }
 

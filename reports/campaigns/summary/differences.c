@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "reports/campaigns/shared_values.h"
 #include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/ranges.h"
 

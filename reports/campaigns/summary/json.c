@@ -307,9 +307,7 @@ void cs_comparison_screen_json(struct cs_text *out, const struct cs_sizing_compa
         put_targets(out, "targets", &summary->targets, 2);
         put_advice(out, words->arena, summary);
         struct cs_document blocks = cs_draft(words);
-        blocks.is_screen = true;
         cs_tell_comparison_summary(&blocks, summary);
-        blocks.is_screen = false;
         cs_tell_comparison_reasons(&blocks, summary);
         cs_document_json(out, &blocks);
         put_notes(out, &summary->warnings, summary->basis);

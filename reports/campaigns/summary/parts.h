@@ -57,10 +57,6 @@ void cs_tell_warnings(struct cs_document *draft, const struct cs_sizing *const *
  */
 const char *cs_say_forced(const struct cs_document *words, const struct cs_sizing *sizing);
 
-/* Whether takeovers can fail ("TakeoverFailure"), as a sentence. */
-const char *cs_say_takeover_failure(const struct cs_document *words,
-                                    const struct cs_sizing *sizing);
-
 /* What the first design that doesn't place its operators assumes about them; else nothing. */
 void cs_tell_operators(struct cs_document *draft, const struct cs_sizing *const *sizings,
                        size_t count, bool has_letters);
@@ -117,6 +113,10 @@ struct cs_cause_rows cs_select_causes(const struct cs_document *words,
                                       const struct cs_sizing_service *const *services,
                                       bool by_change);
 
+/* The first of those that make the difference, as a sentence; NULL: none stands out. */
+const char *cs_say_main_difference(const struct cs_document *words,
+                                   const struct cs_cause_rows *by_change);
+
 /* The kind of failure that causes most downtime of a service, and its share. */
 struct cs_main_cause {
     const char *title; /* NULL: there was no outage */
@@ -134,9 +134,6 @@ struct cs_campaign_doubt cs_campaign_doubt_of(const struct cs_document *words,
 
 /* Sets the verdict, its service and the score (campaign_verdict.c). */
 void cs_judge_campaign(const struct cs_document *words, struct cs_campaign_summary *summary);
-
-/* The range of the downtime with uncertain failure rates, in a sentence; NULL: there is none. */
-const char *cs_say_doubt_range(const struct cs_document *words, const struct cs_sizing *sizing);
 
 /* Set what differs between the two designs, and what the result depends on (differences.c). */
 void cs_find_facts(const struct cs_document *words, struct cs_comparison_summary *summary);

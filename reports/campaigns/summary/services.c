@@ -8,7 +8,7 @@
 
 enum {
     FEW_SERVERS = 3,  /* so many servers of one service have a row each */
-    LEAST_ROWS = 5,   /* that are filled with other services if few are important */
+    LEAST_ROWS = 3,   /* that are filled with other services if few are important */
     MOST_ROWS = 10,   /* of important services */
     NAME_COLUMNS = 22 /* further services with the same figures are counted, not named */
 };
@@ -87,7 +87,7 @@ static int by_importance(const void *a, const void *b)
 
 static bool has_same_verdict(const struct cs_service_row *a, const struct cs_service_row *b)
 {
-    bool same = a->means == b->means && worst_standing(a) == worst_standing(b);
+    bool same = a->means == b->means;
     for (int i = 0; i < 2; i++) {
         same = same && a->services[i]->target.availability == b->services[i]->target.availability &&
                cs_target_standing(a->services[i], CS_SIZING_AVAILABILITY) ==
@@ -173,14 +173,14 @@ static struct cs_service_rows group(const struct cs_document *words, const struc
     return rows;
 }
 
-/* The important rows and at least one more; never all but one. */
+/* The important rows; never all but one. */
 static size_t count_shown(const struct cs_service_rows *rows)
 {
     size_t shown = 0;
     while (shown < rows->count && shown < MOST_ROWS && is_important(&rows->list[shown])) {
         shown++;
     }
-    shown = shown < LEAST_ROWS ? LEAST_ROWS : shown + 1;
+    shown = shown < LEAST_ROWS ? LEAST_ROWS : shown;
     return shown + 1 < rows->count ? shown : rows->count;
 }
 

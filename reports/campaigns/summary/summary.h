@@ -67,6 +67,7 @@ struct cs_cause_row {
     const char *share;  /* of the downtime of the first design */
     const char *spans[2];
     double parts[2]; /* of the longest time in the table */
+    bool is_rest;    /* all other causes */
 };
 
 struct cs_cause_rows {
@@ -91,7 +92,7 @@ struct cs_campaign_summary {
     /* What the verdict is about. NULL: nothing is known, and there is only the verdict. */
     const struct cs_sizing_service *service;
     const char *cameras;    /* the downtime of the average camera; NULL */
-    const char *statistics; /* confidence interval, lengths of outages, planned maintenance */
+    const char *statistics; /* confidence interval, planned maintenance */
     size_t n_targets, n_missed;
     bool is_missed_alone; /* not only by overlapping failures */
     bool has_availability_target;

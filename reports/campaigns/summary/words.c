@@ -184,15 +184,6 @@ const char *cs_say_forced(const struct cs_document *words, const struct cs_sizin
               : NULL);
 }
 
-const char *cs_say_takeover_failure(const struct cs_document *words, const struct cs_sizing *sizing)
-{
-    return sizing->takeover_failure > 0
-               ? CS_SAID(words, CS_T_SIZE_TAKEOVERS_FAIL,
-                         {"share",
-                          cs_arena_printf(words->arena, "%g %%", 100 * sizing->takeover_failure)})
-               : cs_doc_fixed(words, CS_T_SIZE_TAKEOVERS_WORK);
-}
-
 void cs_tell_operators(struct cs_document *draft, const struct cs_sizing *const *sizings,
                        size_t count, bool has_letters)
 {

@@ -54,38 +54,18 @@ Test(compare, a_verdict_names_what_it_hangs_on)
                                     " --with Failures.StorageFailure.Every=never " YEARS
                                     "--quiet --width 1000");
     cr_expect_eq(outcome->status, 0, "%s", outcome->err);
-    cr_expect_not_null(strstr(outcome->out, " less downtime per year than with A ("), "%s",
-                       outcome->out);
+    cr_expect_not_null(strstr(outcome->out, ") saves "), "%s", outcome->out);
     cr_expect_not_null(strstr(outcome->out, "Main difference: storage failure. "));
     free(outcome);
     outcome = shell("@ compare " GUIDE
                     " --with Failures.StorageFailure.Every='exponential(200d)' " YEARS
                     "--quiet --width 1000");
-    cr_expect_not_null(strstr(outcome->out, " more downtime per year than with A ("), "%s",
-                       outcome->out);
+    cr_expect_not_null(strstr(outcome->out, ") adds "), "%s", outcome->out);
     cr_expect_not_null(strstr(outcome->out, "Main difference: storage failure. "));
-    /* one design's number is given, and it is compared with an assumed one */
-    cr_expect_not_null(strstr(outcome->out, " MTBF: 5 years in A (assumed), 200 d in B."), "%s",
-                       outcome->out);
-    free(outcome);
-    /* both say how often, and neither how long a repair takes */
-    outcome = shell("@ compare " GUIDE " --set Failures.StorageFailure.Every='exponential(5y)' "
-                    "--with Failures.StorageFailure.Every='exponential(200d)' " YEARS "--quiet "
-                    "--width 1000");
-    cr_expect_not_null(
-        strstr(outcome->out, " Assumed repair time: triangular(1h, 4h, 1d) in both."), "%s",
-        outcome->out);
-    free(outcome);
-    /* the number that was changed is named, not the one that is the same in both */
-    outcome = shell("@ compare " GUIDE " --with 'Failures.StorageFailure.Repair=\"2h\"' " YEARS
-                    "--quiet --width 1000");
-    cr_expect_not_null(strstr(outcome->out, " Repair time: triangular(1h, 4h, 1d) in A "
-                                            "(assumed), 2 h in B."),
-                       "%s", outcome->out);
     free(outcome);
     outcome = shell("@ compare " GUIDE " " AVAILABILITY "redundant-storage.json " YEARS
-                    "--quiet --width 1000");
-    cr_expect_not_null(strstr(outcome->out, " Assumed MTBF: 5 years in A, 30 years in B."), "%s",
+                    "--details --width 1000 | sed -n '/^What differs/,/^$/p' | tr -s ' '");
+    cr_expect_not_null(strstr(outcome->out, " 5 years (assumed) 30 years (assumed)"), "%s",
                        outcome->out);
     free(outcome);
 }
@@ -98,7 +78,7 @@ Test(compare, what_cannot_fail_is_not_better)
     struct outcome *outcome = shell(
         "@ compare " GUIDE " --with " NOTHING " --as none --years 100 --width 999 --report r.csv "
         "--report r.html --report r.differences.svg --details >text; echo $?; head -5 text; "
-        "grep -c 'B: none *? *? *? *? *?$' text");
+        "grep -c 'B: none *? *? *? *?$' text");
     cr_expect_eq(strncmp(outcome->out, "4\n", 2), 0, "%s%s", outcome->out, outcome->err);
     cr_expect_not_null(strstr(outcome->out, "B: not compared, because nothing can fail in it"),
                        "%s", outcome->out);
@@ -145,8 +125,7 @@ Test(compare, what_campaigns_prove_of_rare_outages_is_a_difference)
         " --with 'Failures.ServerHardware.Every=exponential(22y)' --service cluster --years 4000 "
         "--width 1000 --quiet --jobs $n >$n || exit; done; cmp 1 3 && cat 1");
     cr_expect_eq(outcome->status, 0, "%s", outcome->err);
-    cr_expect_not_null(strstr(outcome->out, " more downtime per year than with A ("), "%s",
-                       outcome->out);
+    cr_expect_not_null(strstr(outcome->out, ") adds "), "%s", outcome->out);
     free(outcome);
 }
 

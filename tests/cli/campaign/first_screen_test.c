@@ -39,45 +39,28 @@ Test(first_years, every_design_of_the_library)
     free(list);
 }
 
-/* Those that customers ask about are on it however little downtime they have; and with how long an
- * outage lasts, nobody takes the downtime of a year for one that comes every year. */
+/* Those that customers ask about are on it however little downtime they have. */
 Test(first_years, what_customers_ask_about)
 {
     struct outcome *outcome = shell("@ campaign " GUIDE YEARS "--width 999");
-    static const char *const expected[] = {
-        "\n  Service ",           "\n  Recording on REC2 ", "\n  Recording on REC1 ",
-        "\n  Live and playback ", "\n  Log in, ",           "\n  Events and alarms ",
-        "\n  Mobile and web "}; /* which has most downtime of the others */
+    static const char *const expected[] = {"\n  Service ",           "\n  Recording on REC2 ",
+                                           "\n  Recording on REC1 ", "\n  Live and playback ",
+                                           "\n  Log in, ",           "\n  Events and alarms ",
+                                           " other services "};
     const char *at = outcome->out;
     for (size_t i = 0; i < sizeof expected / sizeof *expected; i++) {
         const char *found = strstr(at, expected[i]);
         cr_assert_not_null(found, "%s is not at its place in\n%s", expected[i], outcome->out);
         at = found;
     }
-    cr_expect_not_null(strstr(outcome->out, " Planned maintenance (updates) and failures without a "
+    cr_expect_not_null(strstr(outcome->out, "Planned maintenance (updates) and failures without a "
                                             "rate are not included.\n"),
                        "%s", outcome->out);
     free(outcome);
     outcome = shell("@ campaign " GUIDE
                     " --years 300 --set Failures.Updates.Every=28d --width 999");
-    cr_expect_not_null(strstr(outcome->out, " Planned maintenance causes 4"), "%s", outcome->out);
-    free(outcome);
-}
-
-/* Rounded apart, and not so that the shares of one table add up. */
-Test(first_years, a_cause_has_one_share_everywhere)
-{
-    struct outcome *outcome = shell(
-        "@ campaign " GUIDE YEARS
-        "--details | grep '^  storage failure .* %' | grep -o '[0-9]* %'; "
-        "@ compare " GUIDE " " GUIDE YEARS "--width 999 | grep -o 'storage failure (.*%)'");
-    char share[8];
-    int shares = 0;
-    (void)snprintf(share, sizeof share, "%.4s", outcome->out); /* "43 %" */
-    for (const char *at = outcome->out; (at = strstr(at, share)) != NULL; at++) {
-        shares++;
-    }
-    cr_expect_eq(shares, 3, "%s", outcome->out);
+    cr_expect_not_null(strstr(outcome->out, "Planned maintenance causes part of it: Log in"), "%s",
+                       outcome->out);
     free(outcome);
 }
 

@@ -27,7 +27,7 @@ Test(subjects, servers_in_equal_rooms_are_one_subject_with_one_target)
 {
     EXPECT(INIT("d.json", "--rooms 2 --recording-servers 6 --target Recording=99.999% "
                           "--target 'Log in=99%'") "@ campaign d.json --years 100 --width 999",
-           "Recording (each of 6 servers) misses its target of 99.999 % by ",
+           "Recording (each of 6 servers) misses its target of 99.999 %: ",
            "Computer hardware failure (the server itself)", "!REC");
     EXPECT("@ campaign d.json --years 100 --json >r; jq -r '.screen.targets, "
            "(.targets | length), ([.subjects[].name] | join(\"; \"))' r",
@@ -192,19 +192,9 @@ Test(subjects, a_whole_and_its_parts_are_one_uncertain_value)
     EXPECT(AS_ENTERED("Networks[Public].Switches=[S1,S2]", "NetworkFailure.Repair=31m"), "same");
     EXPECT("@ compare d.json --set 'Storage.Controllers=[A,B]' --with Storage.Controllers=null "
            "--years 100 --width 999",
-           "30 years in A, 5 years in B. Both follow from one assumption.",
            "MTTR of storage failure. If it is 3 h 13 min, B has 35 min more");
     EXPECT("@ compare d.json --with Failures.StorageFailure.Every=30y --years 100 --width 999",
-           "MTBF of storage failure in A.", "!Both follow");
-}
-
-Test(subjects, the_advice_is_for_a_service_that_misses_its_target)
-{
-    EXPECT(INIT("d.json", "--target Recording=99% --target 'Log in=99.999%'") //
-           "@ compare d.json --with Failures.ComputerHardware.Every=1y --service Recording "
-           "--years 100 --width 999",
-           "To improve design A, start with storage failure. It causes ",
-           " of the downtime of log-in, which misses a target.");
+           "MTBF of storage failure in A.");
 }
 
 Test(subjects, a_sweep_has_a_figure_and_a_verdict_for_each_target)

@@ -30,16 +30,17 @@ Test(years_targets, are_the_headline_of_a_campaign)
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99%'",
            "Log-in meets its target of 99 %: 4 h ", "  Met\n");
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.99%' --target 'API=99.99%'",
-           "Log-in misses its target of 99.99 % by 3 h ", " per year. Both targets missed.",
+           "Log-in misses its target of 99.99 %: 4 h ", " Both targets missed.",
            "  Missed by 3 h ");
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.95%' --method plain",
            "Log-in is too close to its target of 99.95 % to decide: ",
-           " more simulated years would decide.", "  Undecided\n");
+           " simulated years would decide.", "  Undecided\n");
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.9%'", " only if the failure rates are ",
            "  Met, uncertain\n");
     /* the one that is missed, whatever the campaign is about */
-    EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99%' --target 'Mobile and web=99.99%'",
-           "Mobile and web access misses its target of 99.99 % by ", "1 of 2 targets missed.");
+    EXPECT("@ campaign " GUIDE YEARS
+           "--target 'Log in=99%' --target 'Mobile and web=99.99%' --width 200",
+           "Mobile and web access misses its target of 99.99 %: ", "1 of 2 targets missed.");
 }
 
 /* The design's short form, and both kinds of targets in any order. */
@@ -52,11 +53,11 @@ Test(years_targets, of_both_kinds_stand_together)
         "@ campaign " GUIDE YEARS
         "--set 'Targets={\"Log in\":\"5m\"}' --target 'Log in=99.99%' --details"};
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i += SIZED(1, 3)) {
-        EXPECT(commands[i], "\nTargets\n", "  99.99 % (53 min)  ", "  Missed by 3 h ",
-               "  Missed in ", "  outages up to 5 min  ");
+        EXPECT(commands[i], "\nBoth targets missed ", "  99.99 %  Missed by ", "  Missed in ",
+               "  outages up to 5 min  ");
     }
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=5m'",
-           " last longer than the target of 5 min.\n", "Outages per year\n");
+           " last longer than the target of 5 min.\n", "  Outages per");
     /* a target that is met doesn't hide one that is missed */
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=5m' --target 'Log in=99%' --json | jq -r "
            "'.screen.headline, .screen.targets, .targets[0].result, .targets[0].outageResult'",

@@ -61,10 +61,9 @@ Test(existing, a_report_has_the_origin_and_the_measured_time)
 
 Test(existing, results_say_that_they_assume_no_backups)
 {
-    expect(UNKNOWN
-           "@ weak-points d.json --single-only | tr -s '\\n ' ' ' | grep -o -e 'Back up' "
-           "-e 'Its backups are unknown' -e 'Check the backups' -e 'backups (unknown' | uniq",
-           "Its backups are unknown\nCheck the backups\nbackups (unknown\n");
+    expect(UNKNOWN "@ weak-points d.json --single-only | tr -s '\\n ' ' ' | grep -o -e 'Back up' "
+                   "-e 'Its backups are unknown' -e 'Check the backups' | uniq",
+           "Its backups are unknown\nCheck the backups\n");
 }
 
 Test(existing, the_first_screen_says_why_a_role_stays_down)
