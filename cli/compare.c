@@ -227,8 +227,9 @@ static int compare_entries(const struct cs_args *args, struct cs_plan_of_years *
         complete(args, &all, compared);
         for (size_t i = 0; !compared->interrupted && i < all.count; i++) {
             compared->interrupted = cs_source_is_regular(all.sources[i]) &&
-                                    !cs_rare_misses_explain(all.sources[i], all.scenarios[i],
-                                                            &plan->workers, compared->designs[i]);
+                                    !cs_rare_misses_explain(all.sources[i], CS_NO_CHANGES,
+                                                            all.scenarios[i], &plan->workers,
+                                                            compared->designs[i]);
         }
     }
     return CS_EXIT_HELD;

@@ -119,7 +119,8 @@ int cs_years_report(const struct cs_args *args, const struct cs_args *asked,
     status = cs_worse(status, write_worst(args, years, sizing));
     const struct cs_advice_list *advice = NULL;
     if (!years->interrupted && !years->is_foreign && cs_source_is_regular(source) &&
-        (!cs_rare_misses_explain(source, years->scenario, &years->plan->workers, sizing) ||
+        (!cs_rare_misses_explain(source, CS_NO_CHANGES, years->scenario, &years->plan->workers,
+                                 sizing) ||
          (cs_years_wants_advice(args) && !cs_advise_years(source, years, sizing, &advice)))) {
         status = CS_EXIT_INTERRUPTED;
     }

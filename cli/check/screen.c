@@ -136,11 +136,12 @@ static void print_review(struct cs_paper *paper, const struct screen *screen)
     if (summary->unknown != NULL) {
         cs_paper_text(paper, 0, CS_INK_DOUBT, summary->unknown);
     }
-    cs_paper_text(paper, 0, CS_INK_PLAIN,
-                  cs_arena_printf(
-                      screen->arena,
-                      "Checks: %zu passed. Load and retention are not checked. Assumed values: %zu",
-                      review->passed, review->n_assumed));
+    cs_paper_text(
+        paper, 0, CS_INK_PLAIN,
+        cs_arena_printf(
+            screen->arena,
+            "Checks: %zu passed. Targets, load and retention are not checked. Assumed values: %zu",
+            review->passed, review->n_assumed));
 }
 
 /* Prints the counts of the `most` worst files. */

@@ -42,13 +42,20 @@ struct cs_alternative cs_other_architecture_row(const struct cs_assessment_summa
 {
     const struct cs_document *words = summary->words;
     const struct cs_other_architecture *other = summary->assessment->architecture;
+    const struct cs_way *way = &other->way;
+    const char *with = cs_join(
+        words,
+        cs_same_text(way->edition, other->present.edition)
+            ? NULL
+            : CS_SAID(words, CS_T_WAYS_OTHER_EDITION, {"edition", way->edition}),
+        " and ",
+        way->n_improvements == 0 ? NULL
+                                 : CS_SAID(words, CS_T_ASSESS_CHANGES,
+                                           {"count", cs_doc_number(words, way->n_improvements)}));
+    const char *title = CS_SAID(words, CS_T_WAYS_OTHER_INSTEAD,
+                                {"name", cs_doc_sentence(words, cs_say_way(words, way))});
     return (struct cs_alternative){
-        CS_SAID(words,
-                cs_same_text(other->way.edition, other->present.edition)
-                    ? CS_T_WAYS_OTHER_INSTEAD
-                    : CS_T_WAYS_OTHER_INSTEAD_EDITION,
-                {"edition", other->way.edition},
-                {"name", cs_doc_sentence(words, cs_say_way(words, &other->way))}),
+        with == NULL ? title : CS_SAID(words, CS_T_TASKS_WITH, {"text", title}, {"list", with}),
         cs_say_met(summary, other->way.standings),
         CS_SAID(words,
                 other->changes_edition ? CS_T_WAYS_OTHER_AGAINST_EDITION : CS_T_WAYS_OTHER_AGAINST,

@@ -70,7 +70,9 @@ static const char *say_one_beyond(const struct cs_assessment_summary *summary)
 {
     const struct cs_goal_row *row = summary->goals.list;
     bool has_steps = summary->assessment->n_steps > 0;
-    if (cs_say_exception(summary->words, row, CS_AFTER) != NULL) {
+    const char *exception = cs_say_exception(summary->words, row, CS_AFTER);
+    const bool is_news = !cs_same_text(exception, cs_say_exception(summary->words, row, CS_BEFORE));
+    if (exception != NULL && (is_news || !has_steps)) {
         return say(summary, has_steps ? CS_T_ASSESS_REACHES_PARTLY : CS_T_ASSESS_IS_MET_PARTLY, row,
                    0);
     }

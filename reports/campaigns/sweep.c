@@ -158,6 +158,33 @@ static void tell_curve(struct cs_document *document, const struct cs_sizing_swee
     }
 }
 
+/* A picture for each subject. The tables add intervals, and the steps that the summary omits. */
+static void tell_curves(struct cs_document *document, const struct cs_sweep_summary *summary,
+                        const struct cs_sizing_wish *wish)
+{
+    const struct cs_sizing_sweep *sweep = summary->sweep;
+    const struct cs_sizing *first = sweep->steps[0].sizing;
+    const struct cs_sizing_service *headline = cs_sizing_headline(first);
+    const bool has_tables = cs_wants_appendix(wish) || summary->left_out != NULL;
+    cs_doc_section(document, "steps", CS_T_SIZE_CURVE);
+    cs_tell_picture(document, wish, CS_DRAWING_CURVE);
+    if (has_tables) {
+        tell_curve(document, sweep, headline->subject, true);
+    }
+    for (size_t i = 0; i < first->n_services; i++) {
+        const struct cs_sizing_service *service = &first->services[i];
+        bool is_subject = cs_is_subject(first, service);
+        if (service != headline && is_subject) {
+            struct cs_sizing_wish own = *wish;
+            own.pictured = cs_result_led_by(document->arena, wish->pictured, service->subject);
+            cs_tell_picture(document, &own, CS_DRAWING_CURVE);
+        }
+        if (has_tables && service != headline && (is_subject || wish->detail == CS_DETAIL_ALL)) {
+            tell_curve(document, sweep, service->subject, false);
+        }
+    }
+}
+
 /* A copy whose values are in words where they are distributions. */
 static const struct cs_sizing_sweep *in_words(const struct cs_document *words,
                                               const struct cs_sizing_sweep *sweep)
@@ -180,11 +207,10 @@ struct cs_document *cs_tell_sweep(struct cs_arena *arena, const struct cs_sizing
 {
     CS_ASSERT(sweep->n_steps > 0);
     const struct cs_sizing *first = sweep->steps[0].sizing;
-    const struct cs_sizing_service *headline = cs_sizing_headline(first);
     const struct cs_document cover = {.arena = arena, .cover = wish->cover};
     sweep = cs_is_for_customer(wish) ? in_words(&cover, sweep) : sweep;
-    const char *paths = cs_sweep_paths(&cover, sweep);
-    struct cs_document *document = cs_sizing_document(arena, wish, CS_T_SIZE_SWEEP_TITLE, paths);
+    const char *title = cs_join(&cover, cs_sweep_paths(&cover, sweep), ": ", first->title);
+    struct cs_document *document = cs_sizing_document(arena, wish, CS_T_SIZE_SWEEP_TITLE, title);
     const struct cs_sweep_summary *summary = cs_summarize_sweep(document, sweep);
     if (!document->is_screen) {
         cs_doc_section(document, "answer", CS_T_ANSWER);
@@ -209,21 +235,7 @@ struct cs_document *cs_tell_sweep(struct cs_arena *arena, const struct cs_sizing
         cs_doc_text(document, CS_INK_FAINT, cs_say_basis(document, sizings, sweep->n_steps));
         cs_doc_conclusion(document);
     }
-    cs_doc_section(document, "steps", CS_T_SIZE_CURVE);
-    cs_tell_picture(document, wish, CS_DRAWING_CURVE);
-    tell_curve(document, sweep, headline->subject, true);
-    for (size_t i = 0; i < first->n_services; i++) {
-        const struct cs_sizing_service *service = &first->services[i];
-        bool is_subject = cs_is_subject(first, service);
-        if (service != headline && is_subject) {
-            struct cs_sizing_wish own = *wish;
-            own.pictured = cs_result_led_by(arena, wish->pictured, service->subject);
-            cs_tell_picture(document, &own, CS_DRAWING_CURVE);
-        }
-        if (service != headline && (is_subject || wish->detail == CS_DETAIL_ALL)) {
-            tell_curve(document, sweep, service->subject, false);
-        }
-    }
+    tell_curves(document, summary, wish);
     cs_tell_failure_sections(document, (struct cs_rated_designs){sizings, sweep->n_steps, NULL},
                              wish);
     cs_tell_method(document, sizings, sweep->n_steps, wish);

@@ -1,4 +1,6 @@
 /* Targets for the availability of services: met or missed, and what that rests on. */
+#include <string.h>
+
 #include <math.h>
 
 #include "reports/campaigns/summary/parts.h"
@@ -54,6 +56,12 @@ static const struct cs_sizing_service *find_judged(const struct cs_sizing *sizin
     return cs_judged(cs_sizing_find(sizing, subject), CS_SIZING_AVAILABILITY);
 }
 
+const char *cs_sweep_value(const struct cs_document *document, const struct cs_sizing_sweep *sweep,
+                           const struct cs_sizing_step *step)
+{
+    return sweep->paths[1] == NULL ? step->values[0] : cs_sweep_setting(document, sweep, step);
+}
+
 /* The values with which the target is undecided; "": there are none. */
 static const char *undecided_values(const struct cs_document *document,
                                     const struct cs_sizing_sweep *sweep, const char *subject)
@@ -62,17 +70,14 @@ static const char *undecided_values(const struct cs_document *document,
     for (size_t i = 0; i < sweep->n_steps; i++) {
         const struct cs_sizing_service *service = find_judged(sweep->steps[i].sizing, subject);
         if (service != NULL && service->target.result == CS_TARGET_UNDECIDED) {
-            cs_short_list_add(document, &values,
-                              sweep->paths[1] == NULL
-                                  ? sweep->steps[i].values[0]
-                                  : cs_sweep_setting(document, sweep, &sweep->steps[i]));
+            cs_short_list_add(document, &values, cs_sweep_value(document, sweep, &sweep->steps[i]));
         }
     }
     return values.count == 0 ? "" : cs_short_list_text(document, &values);
 }
 
-void cs_tell_sweep_target(struct cs_document *document, const struct cs_sizing_sweep *sweep,
-                          const char *subject)
+static void tell_availability(struct cs_document *document, const struct cs_sizing_sweep *sweep,
+                              const char *subject)
 {
     const struct cs_sizing_service *first_service = find_judged(sweep->steps[0].sizing, subject);
     size_t count = 0, first = sweep->n_steps, last = 0;
@@ -104,7 +109,7 @@ void cs_tell_sweep_target(struct cs_document *document, const struct cs_sizing_s
                            : cs_sizing_name(document, subject);
     size_t edge = text == CS_T_SIZE_TARGET_FROM ? first : last;
     const char *said = CS_SAID(
-        document, text, {"name", name},
+        document, text, {"name", cs_doc_sentence(document, name)},
         {"target", cs_say_target(document->arena, first_service->target.availability)},
         {"value", sweep->steps[edge].values[0]}, {"count", cs_say_whole(document->arena, count)},
         {"total", cs_say_whole(document->arena, sweep->n_steps)});
@@ -115,5 +120,55 @@ void cs_tell_sweep_target(struct cs_document *document, const struct cs_sizing_s
     if (open[0] != '\0') {
         cs_doc_text(document, CS_INK_DOUBT,
                     CS_SAID(document, CS_T_SIZE_TARGET_VALUES_OPEN, {"values", open}));
+    }
+}
+
+/* How often a limit is exceeded with the worst value and with the best. A sweep doesn't tell single
+ * failures from overlaps, so it gives no verdict on that. */
+static void tell_limit(struct cs_document *document, const struct cs_sizing_sweep *sweep,
+                       const char *subject, enum cs_sizing_target_kind kind)
+{
+    struct {
+        const struct cs_sizing_step *step;
+        const struct cs_sizing_service *service;
+    } most = {0}, least = {0};
+    for (const struct cs_sizing_step *it = sweep->steps; it < sweep->steps + sweep->n_steps; it++) {
+        const struct cs_sizing_service *own = cs_judged(cs_sizing_find(it->sizing, subject), kind);
+        const enum cs_sizing_standing standing = cs_target_standing(own, kind);
+        if (standing == CS_STANDING_NONE || standing == CS_STANDING_UNDECIDED) {
+            continue;
+        }
+        if (most.step == NULL || cs_exceeded(own, kind) > cs_exceeded(most.service, kind)) {
+            most.step = it;
+            most.service = own;
+        }
+        if (least.step == NULL || cs_exceeded(own, kind) < cs_exceeded(least.service, kind)) {
+            least.step = it;
+            least.service = own;
+        }
+    }
+    if (most.step == NULL) {
+        return;
+    }
+    const char *often = cs_say_exceeded(document, most.service, kind);
+    const char *rarely = cs_say_exceeded(document, least.service, kind);
+    enum cs_fixed_text text = !(cs_exceeded(most.service, kind) > 0)    ? CS_T_SIZE_LIMIT_NEVER
+                              : !(cs_exceeded(least.service, kind) > 0) ? CS_T_SIZE_LIMIT_PARTLY
+                              : strcmp(often, rarely) == 0              ? CS_T_SIZE_LIMIT_ALIKE
+                                                                        : CS_T_SIZE_LIMIT_VARIES;
+    cs_doc_text(document, CS_INK_BOLD,
+                CS_SAID(document, text, {"name", cs_sizing_name(document, subject)},
+                        {"target", cs_say_demand(document, most.service, kind)}, {"often", often},
+                        {"worst", cs_sweep_value(document, sweep, most.step)}, {"rarely", rarely},
+                        {"best", cs_sweep_value(document, sweep, least.step)}));
+}
+
+void cs_tell_sweep_target(struct cs_document *document, const struct cs_sizing_sweep *sweep,
+                          const char *subject)
+{
+    tell_availability(document, sweep, subject);
+    for (enum cs_sizing_target_kind kind = CS_SIZING_OUTAGES; kind < CS_SIZING_TARGET_KINDS;
+         kind++) {
+        tell_limit(document, sweep, subject, kind);
     }
 }

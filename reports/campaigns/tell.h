@@ -170,7 +170,11 @@ bool cs_sizing_has_one_limit(const struct cs_sizing_target *target);
 void cs_tell_targets(struct cs_document *document, const struct cs_sizing *const *sizings,
                      size_t count);
 
-/* With which values the target of the service is met. */
+/* The step's value, or the settings of both parameters. */
+const char *cs_sweep_value(const struct cs_document *document, const struct cs_sizing_sweep *sweep,
+                           const struct cs_sizing_step *step);
+
+/* With which values the targets of the service are met. */
 void cs_tell_sweep_target(struct cs_document *document, const struct cs_sizing_sweep *sweep,
                           const char *subject);
 

@@ -117,12 +117,24 @@ static size_t show_subjects(struct cs_weak_summary *summary)
     return lines;
 }
 
-/* The first single failure that misses a target, however low it ranks. */
-static size_t show_miss(struct cs_weak_summary *summary)
+static bool is_miss(const struct cs_weak_finding *finding)
+{
+    return finding->missed;
+}
+
+static bool stops_recording(const struct cs_weak_finding *finding)
+{
+    return finding->outages->service->rank == CS_SERVICE_RECORDING && finding->outages->lasts &&
+           finding->downtime_per_year > 0;
+}
+
+/* The first single failure of a sort, however low it ranks. */
+static size_t show_first(struct cs_weak_summary *summary,
+                         bool (*is)(const struct cs_weak_finding *))
 {
     const struct cs_weak_list *list = &summary->lists[CS_WEAK_SINGLE];
     for (size_t i = 0; i < list->count; i++) {
-        if (list->rows[i]->finding->missed) {
+        if (is(list->rows[i]->finding)) {
             return show(summary, list->rows[i]);
         }
     }
@@ -138,7 +150,8 @@ static void choose_shown(struct cs_weak_summary *summary, size_t room)
     size_t next[CS_WEAK_KINDS] = {0};
     size_t lines = show_flaws(summary);
     lines += show_subjects(summary);
-    lines += show_miss(summary);
+    lines += show_first(summary, is_miss);
+    lines += show_first(summary, stops_recording);
     for (size_t i = 0; i < CS_LEN(turns); i++) {
         const struct cs_weak_list *list = &summary->lists[turns[i]];
         const struct cs_weak_row *row = list->rows[next[turns[i]]]; /* NULL after the last */

@@ -83,6 +83,10 @@ void cs_weak_print_summary(struct cs_paper *paper, const struct cs_weak_report *
     }
     cs_weak_add_text(&layout, CS_INK_PLAIN, summary->no_changes);
     add_changes(&layout, summary->n_flaws, summary->n_changes);
+    if (summary->verdict == CS_TARGET_MISSED) {
+        cs_weak_add_text(&layout, CS_INK_PLAIN,
+                         cs_doc_fixed(layout.document, CS_T_FRONT_ASK_ASSESS));
+    }
     cs_weak_add_text(&layout, CS_INK_DOUBT, report->points->operators);
     cs_doc_text(layout.document, CS_INK_FAINT, summary->basis);
     if (count > 0) {

@@ -63,6 +63,7 @@ struct cs_advice {
     cs_time before, after; /* its total downtime in the run (campaign: a year) */
     cs_time saved;         /* the same for all services or roles together */
     size_t fixes;          /* so many missed targets are met */
+    bool overlaps;         /* a campaign with it exceeds a limit, but only when failures overlap */
     const char *effect;    /* "Log in: 3 min 12 s instead of 33 min 9 s" */
     const char *drawback;  /* a sentence */
     const char *unhelped;  /* a sentence: equals of the service that stay down; NULL: none */

@@ -22,9 +22,10 @@ struct cs_trial {
     const struct cs_candidate *candidate;
     const struct cs_scenario *scenario; /* with the change */
     bool spoils;                        /* something fails that did not */
-    size_t fixes;                   /* missed targets that are met; 1 for a removed weak point */
-    cs_time gain, saved;            /* less downtime of the measured service; of all */
-    cs_time *totals;                /* of a run: of all services, by replication; -1: unknown */
+    size_t fixes;        /* missed targets that are met; 1 for a removed weak point */
+    bool overlaps;       /* a campaign with it exceeds a limit, but only when failures overlap */
+    cs_time gain, saved; /* less downtime of the measured service; of all */
+    cs_time *totals;     /* of a run: of all services, by replication; -1: unknown */
     struct cs_downtime *downtime;   /* of a run, by service */
     const struct cs_sizing *sizing; /* of a campaign of full length */
     size_t order;                   /* decides between equal ones; cs_trials_rank sets it */

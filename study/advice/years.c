@@ -12,6 +12,7 @@
 #include "study/advice/prices.h"
 #include "study/advice/trials.h"
 #include "study/years/comparison.h"
+#include "study/years/rare_misses.h"
 
 enum {
     SAMPLE = 10, /* a change is first tried in so many times fewer years … */
@@ -60,11 +61,21 @@ static bool misses_availability(const struct cs_sizing_service *subject)
     return cs_target_standing(subject, CS_SIZING_AVAILABILITY) == CS_STANDING_MISSED;
 }
 
+/* A limit that only overlapping failures exceed is no reason to buy anything. */
+static bool misses_alone(const struct cs_sizing_service *subject, enum cs_sizing_target_kind kind)
+{
+    return cs_target_standing(subject, kind) == CS_STANDING_MISSED &&
+           !cs_is_missed_by_overlaps(subject, kind);
+}
+
 /* Whether the subject misses a target with the failure rates as they are, or may do so. */
 static bool is_open(const struct cs_sizing_service *subject)
 {
-    return subject->target.result == CS_TARGET_UNDECIDED ||
-           cs_worst_standing(subject) == CS_STANDING_MISSED;
+    bool is = subject->target.result == CS_TARGET_UNDECIDED;
+    for (enum cs_sizing_target_kind kind = 0; kind < CS_SIZING_TARGET_KINDS; kind++) {
+        is |= misses_alone(subject, kind);
+    }
+    return is;
 }
 
 /* The service, or the pool of all servers that have it; CS_NONE. */
@@ -267,8 +278,10 @@ static void compare_services(const struct advisor *advisor, struct cs_trial *tri
         if (before != NULL && after != NULL) {
             trial->spoils = meets_availability(before) && misses_availability(after);
             for (enum cs_sizing_target_kind kind = 0; kind < CS_SIZING_TARGET_KINDS; kind++) {
-                trial->fixes += cs_target_standing(before, kind) == CS_STANDING_MISSED &&
-                                cs_is_met(cs_target_standing(after, kind));
+                trial->overlaps |= cs_is_missed_by_overlaps(after, kind);
+                trial->fixes += misses_alone(before, kind) &&
+                                (cs_is_met(cs_target_standing(after, kind)) ||
+                                 cs_is_missed_by_overlaps(after, kind));
             }
         }
     }
@@ -308,7 +321,12 @@ static bool simulate(const struct advisor *advisor, struct option *option)
     if (years.interrupted) {
         return false;
     }
-    trial->sizing = cs_years_result(&years, &agree);
+    struct cs_sizing *sizing = cs_years_result(&years, &agree);
+    if (!cs_rare_misses_explain(advisor->source, trial->candidate->changes, trial->scenario,
+                                &plan->workers, sizing)) {
+        return false;
+    }
+    trial->sizing = sizing;
     trial->spoils = !agree;
     bool is_same_method = years.campaign->options.method ==
                           advisor->years->campaign->options.method;
@@ -390,6 +408,7 @@ static struct cs_advice advice_of(const struct advisor *advisor, const struct ai
     advice.after = after->budget_us;
     advice.saved = advice.before - advice.after;
     advice.fixes = trial->fixes;
+    advice.overlaps = trial->overlaps;
     advice.effect = cs_advice_effect(arena, CS_T_ADVICE_FROM_TO_YEAR, name_of(arena, aim, after),
                                      cs_say_span(arena, (double)advice.before),
                                      cs_say_span(arena, (double)advice.after));

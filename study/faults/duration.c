@@ -16,6 +16,7 @@ enum { MOST_EVENTS = 50000 };
 struct watched {
     const char *subject;
     bool works, worked; /* now; at the usual end */
+    bool was_lost;      /* before the usual end */
     cs_time changed;    /* when it first did after the usual end; 0: never */
     cs_time waiting;    /* since when it has been without what it needs */
 };
@@ -64,6 +65,7 @@ static void see_work(struct probe *probe, const struct cs_record *record, bool w
 {
     struct watched *it = watched(probe, record->subject);
     if (record->t_us <= probe->usual_end) {
+        it->was_lost |= it->worked && !works;
         it->worked = works;
     } else if (it->changed == 0 && works != it->works) {
         it->changed = record->t_us;
@@ -100,6 +102,19 @@ static cs_time delay(const struct cs_design *design, enum cs_prop_id property)
     return design->xprotect.present ? design->xprotect.props[property].value : 0;
 }
 
+/* The longest limit for outages after failures, of those within the look-ahead. */
+static cs_time longest_limit(const struct cs_design *design)
+{
+    cs_time longest = 0;
+    for (int i = 0; i < design->n_targets; i++) {
+        for (enum cs_failure_type type = 0; type < CS_AFTER_MAINTENANCE; type++) {
+            const cs_time limit = cs_outage_limit(&design->targets[i], type);
+            longest = limit > longest && limit <= LOOK_AHEAD ? limit : longest;
+        }
+    }
+    return longest;
+}
+
 cs_time cs_what_if_until(struct cs_arena *arena, const struct cs_scenario *scenario, cs_time last)
 {
     const struct cs_design *design = scenario->design;
@@ -113,11 +128,17 @@ cs_time cs_what_if_until(struct cs_arena *arena, const struct cs_scenario *scena
                                            .sink_argument = &probe,
                                            .event_limit = MOST_EVENTS};
     (void)cs_run(arena, scenario, &options, NULL);
-    const cs_time tokens = probe.latest;
+    const cs_time tokens = probe.latest, limit = longest_limit(design);
     for (size_t i = 0; i < probe.count; i++) {
         const struct watched *it = &probe.list[i];
+        if (begins(it->subject, "client/") != probe.has_clients) {
+            continue;
+        }
+        if (it->was_lost && !it->worked && limit > 0) { /* until its target is decided */
+            wait_until(&probe, last + limit + CS_MINUTE);
+        }
         /* What only comes and goes with the hourly retries is no news. */
-        if (it->works != it->worked && begins(it->subject, "client/") == probe.has_clients) {
+        if (it->works != it->worked) {
             wait_until(&probe, it->changed);
             wait_until(&probe, !it->works && it->changed > tokens ? last + recycle : 0);
         }

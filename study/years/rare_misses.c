@@ -92,8 +92,9 @@ static void explain(const struct cs_weak_search *search, const struct cs_class_m
     }
 }
 
-bool cs_rare_misses_explain(const struct cs_source *source, const struct cs_scenario *simulated,
-                            const struct cs_workers *workers, struct cs_sizing *sizing)
+bool cs_rare_misses_explain(const struct cs_source *source, struct cs_changes changes,
+                            const struct cs_scenario *simulated, const struct cs_workers *workers,
+                            struct cs_sizing *sizing)
 {
     size_t count = sizing->n_services + sizing->n_pools;
     unsigned types = 0;
@@ -109,7 +110,7 @@ bool cs_rare_misses_explain(const struct cs_source *source, const struct cs_scen
         return true;
     }
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
-    const struct cs_scenario *loaded = cs_source_scenario(arena, source, CS_NO_CHANGES, NULL);
+    const struct cs_scenario *loaded = cs_source_scenario(arena, source, changes, NULL);
     CS_ASSERT(loaded != NULL);
     struct cs_scenario scenario = *cs_targets_take_over(arena, loaded, simulated->design);
     scenario.seed = simulated->seed;

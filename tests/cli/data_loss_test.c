@@ -105,7 +105,7 @@ Test(data_loss, no_advice_promises_a_target_that_it_meets_only_by_luck)
            "Add another failover recording server. A target stays missed.");
     expect("@ campaign d.json --years 200 --report r.md >o; grep -A1 'Add another failover' r.md",
            0, "The target is still missed.");
-    expect("cat o", 0, "what it costs: clustersim assess");
+    expect("cat o", 0, "at what cost: clustersim assess");
 }
 
 Test(data_loss, a_met_target_says_what_it_assumes_about_the_backups)

@@ -73,8 +73,8 @@ Test(misreading, a_choice_names_its_target_and_what_breaks_a_tie)
 Test(misreading, misses_by_overlaps_are_counted_apart)
 {
     expect("@ init design d.json --template sql --hosts 2 --target '99.98%, server 3m' >o; "
-           "@ campaign d.json --years 10000 --width 900 | grep -o 'Both targets.*'",
-           "Both targets missed, 1 only when failures overlap.\n");
+           "@ campaign d.json --years 10000 --width 900 | grep -o '1 of 2 targets.*'",
+           "1 of 2 targets missed, and 1 more only when failures overlap.\n");
 }
 
 Test(misreading, steps_count_the_targets_that_they_meet)

@@ -52,7 +52,7 @@ Test(pair_input, a_split_brain_misses_a_data_loss_target)
 {
     struct outcome *outcome = shell("@ weak-points " DESIGN LOSS_TARGET " --details");
     cr_expect_eq(outcome->status, 1, "%s", outcome->err);
-    cr_expect_not_null(strstr(outcome->out, "Worst failure: Connection between the nodes lost"));
+    cr_expect_not_null(strstr(outcome->out, "Cause: Connection between the nodes lost"));
     cr_expect_not_null(strstr(outcome->out, "failure (MS2) while XProtect runs on MS2"));
     free(outcome);
     outcome = shell("@ weak-points " DESIGN LOSS_TARGET PAIR("SecondHeartbeatNetwork=1"));

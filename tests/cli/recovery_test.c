@@ -182,7 +182,7 @@ Test(recovery, a_replay_has_the_steps_that_a_met_limit_depends_on)
            0, "The target is met");
     expect("echo '{\"title\":\"T\",\"design\":\"d.json\",\"until\":\"20m\"}' >s.json; @ "
            "weak-points s.json --show 1",
-           4, "The cluster is down");
+           1, "The cluster is down");
 }
 
 Test(recovery, a_group_is_at_risk_until_it_has_failed_back)
@@ -201,7 +201,7 @@ Test(recovery, a_group_is_at_risk_until_it_has_failed_back)
 
 Test(recovery, an_outage_that_outlasts_the_run_heads_its_report)
 {
-    expect(RECOVERY "@ run d.json --fault 'FailDomain Site A' --report r.md", 4,
+    expect(RECOVERY "@ run d.json --fault 'FailDomain Site A' --until 70m --report r.md", 4,
            "UNDECIDED: the run ends during an outage");
     expect("grep -o -e 'is still unavailable' -e 'may still exceed' r.md", 0,
            "is still unavailable\nmay still exceed\n");

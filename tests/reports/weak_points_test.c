@@ -202,7 +202,7 @@ Test(weak_report, the_first_screen_has_the_worst_of_each_list_and_what_to_change
         "Worst single failure: N0 loses power.\n",
         "This interrupts log-in until repair. It affects 1 more service. No node can take over.",
         "the design has no outage target",
-        "Single failures (5 of 6)",
+        "Single failures (5 of 6 rows)",
         "1 h 52 min",
         "Log in: 2 min 3 s",
         "7  N6 loses power, then N39",
@@ -230,7 +230,7 @@ Test(weak_report, the_first_screen_leaves_out_rows_and_kinds_but_cuts_no_text)
             "The cable of interface Cluster1 - Heartbeat is unplugged, then that of Cluster2";
     }
     cr_expect_eq(count_of(screen(), findings[0].title), 3 + CS_WEAK_KINDS);
-    has(screen(), "Single failures (3 of 6)");
+    has(screen(), "Single failures (3 of 6 rows)");
     lacks(screen(), "fire");
     has(details(), "fire; theft; flood; war; mice.");
 }

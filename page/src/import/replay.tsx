@@ -25,7 +25,7 @@ export function ReplayView({ replay }: { readonly replay: Replay }) {
                 <p class="rest">{replay.milestonesText}</p>
                 {readings.length > 1 && (
                     <Table
-                        names={['The logs allow', 'Fit']}
+                        names={['Cause that was tried', 'Fit']}
                         rows={readings.map(({ text, fitText }) => [text, fitText])}
                     />
                 )}

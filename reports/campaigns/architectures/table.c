@@ -225,8 +225,10 @@ const char *cs_say_way_title(const struct cs_document *words, const struct cs_ar
 {
     const char *title = cs_doc_fixed(words, way->type->title);
     return way == all->as_designed ? cs_doc_fixed(words, CS_T_WAYS_AS_DESIGNED)
-           : way->is_present       ? CS_SAID(words, CS_T_WAYS_PRESENT, {"name", title})
-                                   : title;
+           : way->is_present
+               ? CS_SAID(words, all->as_designed == NULL ? CS_T_WAYS_PRESENT : CS_T_WAYS_REVISED,
+                         {"name", title})
+               : title;
 }
 
 const struct cs_way *cs_way_shown(const struct cs_architectures *all, size_t index)

@@ -114,7 +114,7 @@ void cs_tell_sweep_verdict(struct cs_document *document, const struct cs_sweep_s
 
 void cs_tell_sweep_summary(struct cs_document *document, const struct cs_sweep_summary *summary)
 {
-    if (document->is_screen && summary->n_steps > 0) { /* else a table of all values follows */
+    if (summary->n_steps > 0) {
         cs_doc_gap(document);
         tell_steps(document, summary);
         cs_doc_gap(document);

@@ -101,9 +101,7 @@ static void tell_advice(struct cs_document *document, const struct cs_campaign_s
     cs_doc_recommendations(document);
     for (size_t i = 0; i < advice->count && i < CS_MOST_RECOMMENDATIONS; i++) {
         cs_doc_add(document, advice->list[i].title, CS_INK_BOLD, 0);
-        const bool names_targets = summary->is_missed_alone || advice->list[i].fixes > 0;
-        cs_tell_cell(document, cs_doc_advice_effect(document, &advice->list[i],
-                                                    names_targets ? summary->n_missed : 0));
+        cs_tell_cell(document, cs_doc_advice_effect(document, &advice->list[i], summary->n_missed));
         cs_doc_add(document, advice->list[i].drawback, CS_INK_FAINT, 0);
     }
 }
@@ -121,7 +119,7 @@ void cs_tell_campaign_summary(struct cs_document *document,
     cs_tell_optional(document, CS_INK_PLAIN, summary->statistics);
     if (advice != NULL && advice->count > 0) {
         tell_advice(document, summary, advice);
-    } else if (document->is_screen && summary->is_missed_alone) {
+    } else if (document->is_screen && summary->n_missed > 0) {
         cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_FRONT_ASK_ASSESS));
     }
     cs_doc_text(document, CS_INK_FAINT, summary->basis);

@@ -93,9 +93,12 @@ static struct score find_score(const struct cs_sizing *sizing)
     return score;
 }
 
+/* It counts first what `assess` counts: the misses after single failures. */
 static const char *say_score(const struct cs_document *words, const struct score *score)
 {
-    size_t missed = score->of[CS_STANDING_MISSED], open = score->of[CS_STANDING_UNDECIDED];
+    const size_t alone = score->of[CS_STANDING_MISSED] - score->by_overlaps;
+    const size_t missed = alone > 0 ? alone : score->by_overlaps;
+    const size_t open = score->of[CS_STANDING_UNDECIDED];
     enum cs_fixed_text text = missed == score->total ? CS_T_FRONT_ALL_MISSED
                               : missed > 0           ? CS_T_FRONT_SOME_MISSED
                               : open == score->total ? CS_T_FRONT_ALL_OPEN
@@ -105,11 +108,15 @@ static const char *say_score(const struct cs_document *words, const struct score
                                {"count", cs_say_whole(words->arena, missed > 0 ? missed : open)});
     return score->total == 0 ? ""
            : score->by_overlaps > 0
-               ? CS_SAID(words,
-                         missed == score->by_overlaps ? CS_T_FRONT_BY_OVERLAPS
-                                                      : CS_T_FRONT_SOME_BY_OVERLAPS,
+               ? CS_SAID(words, alone == 0 ? CS_T_FRONT_BY_OVERLAPS : CS_T_FRONT_SOME_BY_OVERLAPS,
                          {"text", said}, {"count", cs_say_whole(words->arena, score->by_overlaps)})
                : said;
+}
+
+const char *cs_say_score(const struct cs_document *words, const struct cs_sizing *sizing)
+{
+    const struct score score = find_score(sizing);
+    return say_score(words, &score);
 }
 
 /* ---- The headline ---- */
@@ -286,8 +293,7 @@ void cs_judge_campaign(const struct cs_document *words, struct cs_campaign_summa
     }
     summary->service = score.first.service;
     summary->n_targets = score.total;
-    summary->n_missed = score.of[CS_STANDING_MISSED];
-    summary->is_missed_alone = summary->n_missed > score.by_overlaps;
+    summary->n_missed = score.of[CS_STANDING_MISSED] - score.by_overlaps;
     summary->score = say_score(words, &score);
     summary->verdict = (struct cs_sizing_verdict){
         say_headline(words, sizing, &score.first), say_sentences(words, sizing, &score),

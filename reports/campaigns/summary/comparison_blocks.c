@@ -37,12 +37,13 @@ static void tell_designs(struct cs_document *document, const struct cs_compariso
         {summary->name, CS_ALIGN_START, 3},
         {CS_SAID(document, CS_T_FRONT_AGAINST, {"letter", summary->pair.letters[0]}), CS_ALIGN_END,
          0},
-        {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, 0}};
+        {cs_doc_fixed(document, CS_T_TARGETS), CS_ALIGN_START, 0}};
+    const struct cs_sizing *const *designs = summary->comparison->designs;
     bool targets = false;
     double most = 1;
     for (size_t i = 0; i < summary->n_designs; i++) {
         most = fmax(most, summary->designs[i].service->downtime_us.value);
-        targets = targets || summary->designs[i].standing != CS_STANDING_NONE;
+        targets = targets || cs_say_score(document, designs[summary->designs[i].design])[0] != '\0';
     }
     cs_summary_section(document, "designs", cs_doc_fixed(document, CS_T_FRONT_DESIGNS),
                        summary->unit);
@@ -53,7 +54,7 @@ static void tell_designs(struct cs_document *document, const struct cs_compariso
         cs_tell_bar(document, row->downtime, row->service->downtime_us.value / most, CS_INK_BOLD);
         cs_tell_cell(document, row->difference);
         if (targets) {
-            cs_doc_add(document, row->result, cs_standing_ink(row->standing), 0);
+            cs_tell_cell(document, cs_say_score(document, designs[row->design]));
         }
     }
     cs_tell_optional(document, CS_INK_FAINT, summary->designs_left_out);

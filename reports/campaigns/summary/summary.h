@@ -93,8 +93,8 @@ struct cs_campaign_summary {
     const struct cs_sizing_service *service;
     const char *cameras;    /* the downtime of the average camera; NULL */
     const char *statistics; /* confidence interval, planned maintenance */
-    size_t n_targets, n_missed;
-    bool is_missed_alone; /* not only by overlapping failures */
+    size_t n_targets;
+    size_t n_missed; /* not only by overlapping failures */
     bool has_availability_target;
     const char *score; /* "1 of 6 targets missed"; "" without targets */
     const char *unit;  /* "Downtime per year, without planned maintenance" */

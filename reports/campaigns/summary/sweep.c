@@ -8,6 +8,9 @@
 
 enum { MOST_STEPS = 10 };
 
+/* Its name promises more than it covers. */
+#define REACTION "OperatorReaction"
+
 /* ---- The verdict ---- */
 
 /* What it is at most, or is thought to be. */
@@ -57,20 +60,13 @@ static size_t count_as_good(const struct cs_sizing_sweep *sweep, size_t from, si
     return count;
 }
 
-/* The step's value, or the settings of both parameters. */
-static const char *say_value(const struct cs_document *document,
-                             const struct cs_sizing_sweep *sweep, const struct cs_sizing_step *step)
-{
-    return sweep->paths[1] == NULL ? step->values[0] : cs_sweep_setting(document, sweep, step);
-}
-
 /* The steps that may be as good as the one with the lowest downtime, wherever they stand. */
 static void tell_as_good(struct cs_document *document, const struct cs_sizing_sweep *sweep)
 {
     struct cs_short_list names = {0};
     for (size_t i = 0; i < sweep->n_steps; i++) {
         if (cs_sweep_is_as_good(sweep, i)) {
-            cs_short_list_add(document, &names, say_value(document, sweep, &sweep->steps[i]));
+            cs_short_list_add(document, &names, cs_sweep_value(document, sweep, &sweep->steps[i]));
         }
     }
     if (names.count > 1) {
@@ -107,7 +103,7 @@ static void tell_course(struct cs_document *document, const struct cs_sizing_swe
                         good == 1 ? CS_T_SIZE_PAYS_ON
                         : at_end  ? CS_T_SIZE_STOPS_PAYING
                                   : CS_T_SIZE_BEGINS_TO_COST,
-                        {"value", say_value(document, sweep, edge)}));
+                        {"value", cs_sweep_value(document, sweep, edge)}));
 }
 
 bool cs_sweep_has_best(const struct cs_sizing_sweep *sweep)
@@ -156,8 +152,8 @@ static void tell_extremes(struct cs_document *document, const struct cs_sizing_s
                           {"total", cs_say_whole(document->arena, sweep->n_steps)}));
     if (!is_flat) {
         cs_doc_text(document, CS_INK_BOLD,
-                    CS_SAID(document, CS_T_SIZE_MOST, {"worst", say_value(document, sweep, most)},
-                            {"span", high}));
+                    CS_SAID(document, CS_T_SIZE_MOST,
+                            {"worst", cs_sweep_value(document, sweep, most)}, {"span", high}));
     }
     if (!at_least->downtime_us.known) {
         cs_doc_text(document, CS_INK_DOUBT, cs_doc_fixed(document, CS_T_SIZE_ONE));
@@ -329,7 +325,7 @@ static struct cs_paragraphs find_reasons(const struct cs_document *words,
                             cs_sweep_has_best(sweep) ? CS_T_SIZE_FIRST_CAUSE_WITH
                                                      : CS_T_SIZE_FIRST_CAUSE_LOWEST,
                             {"name", cause.title}, {"share", cause.share},
-                            {"value", say_value(words, sweep, step)}));
+                            {"value", cs_sweep_value(words, sweep, step)}));
     }
     if (doubt.paragraph != NULL) {
         cs_doc_text(&draft, CS_INK_PLAIN, doubt.paragraph);
@@ -360,6 +356,9 @@ const struct cs_sweep_summary *cs_summarize_sweep(const struct cs_document *word
         tell_missed(&gaps, sweep);
         cs_tell_warnings(&warnings, sizings, settings, sweep->n_steps);
         cs_tell_operators(&warnings, sizings, sweep->n_steps, false);
+        if (cs_same_text(sweep->paths[0], REACTION) || cs_same_text(sweep->paths[1], REACTION)) {
+            cs_doc_text(&warnings, CS_INK_PLAIN, cs_doc_fixed(words, CS_T_SIZE_REACTION_IS));
+        }
         select_steps(words, headline->subject, summary);
         summary->name = cs_service_label(words, headline->subject);
         add_others(&verdict, summary);

@@ -55,14 +55,18 @@ static void add_row(const struct cs_document *words, const struct cs_sizing *con
     }
     const struct cs_sizing_service *judged = cs_judged(owner_of(&row), kind);
     const size_t servers = cs_sizing_servers_with_targets(judged);
-    row.name = servers > judged->n_members
-                   ? cs_say_one_of(words, CS_T_FRONT_WORST_OF, owner_of(&row), servers)
-                   : cs_service_label(words, subject);
+    const bool is_worst = servers > judged->n_members;
+    row.name = is_worst ? cs_say_one_of(words, CS_T_FRONT_WORST_OF, owner_of(&row), servers)
+                        : cs_service_label(words, subject);
     row.target = cs_say_demand(words, owner_of(&row), kind);
     for (int side = 0; side < 2; side++) {
         const struct cs_sizing_service *service = row.services[side];
-        row.results[side] = service == NULL ? cs_doc_fixed(words, CS_T_FRONT_NOT_THERE)
-                                            : cs_say_standing(words, service, kind);
+        /* The frequency of a limit needs no name beside "worst of 12". */
+        const bool is_named = is_worst && kind != CS_SIZING_AVAILABILITY;
+        row.results[side] = service == NULL
+                                ? cs_doc_fixed(words, CS_T_FRONT_NOT_THERE)
+                                : cs_say_standing(
+                                      words, is_named ? cs_judged(service, kind) : service, kind);
         const char *own = row.standings[side] == CS_STANDING_NONE
                               ? row.target
                               : cs_say_demand(words, service, kind);

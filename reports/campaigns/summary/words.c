@@ -188,13 +188,21 @@ void cs_tell_operators(struct cs_document *draft, const struct cs_sizing *const 
                        size_t count, bool has_letters)
 {
     const char *forced = NULL, *letters = NULL;
+    cs_task_set tasks = 0;
+    bool differs = false;
     bool is_common = true;
     for (size_t i = 0; i < count; i++) {
         const char *own = cs_say_forced(draft, sizings[i]);
         forced = forced == NULL ? own : forced;
+        tasks |= sizings[i]->forced;
+        differs |= own != NULL && strcmp(own, forced) != 0;
         letters = cs_join(draft, letters, ", ",
                           own == NULL || !has_letters ? NULL : cs_design_letter(draft->arena, i));
         is_common &= own != NULL;
+    }
+    if (differs) {
+        forced = CS_SAID(draft, CS_T_TASKS_DEPEND,
+                         {"list", cs_say_tasks(draft->arena, draft->cover->language, tasks)});
     }
     if (forced != NULL) {
         cs_doc_text(draft, CS_INK_PLAIN, cs_join(draft, is_common ? NULL : letters, ": ", forced));

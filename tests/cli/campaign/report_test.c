@@ -19,7 +19,7 @@ static const struct {
      "<title>Availability comparison: 2 designs</title>",
      "\"Cluster.SameSubnetThreshold=10\",\"\",\"\",\"Log in\",\"client\""},
     {"@ sweep " GUIDE "--vary Cluster.SameSubnetThreshold=5,10 ",
-     "<title>Availability by Cluster.SameSubnetThreshold</title>",
+     "<title>Availability by Cluster.SameSubnetThreshold: Two-node",
      "\"10\",\"\",\"Log in\",\"client\""},
 };
 

@@ -1,0 +1,84 @@
+/* First screens that led a reader without the manual to a wrong decision. */
+#include <criterion/criterion.h>
+
+#include "tests/cli/test/suite_support.h"
+
+#define INIT(options) "@ init design d.json --force " options " >o; "
+#define TWO_SITES                                                                                  \
+    INIT("--template sql --sql availability-group --nodes A,B,C --sites 2 --target 'SQL "          \
+         "Server=site 1h'")
+#define SERVER                                                                                     \
+    INIT("--template xprotect --nodes S --recording-servers 2 --target 'Log in=99.96%' --target "  \
+         "'Recording=server 10m'")
+#define ROOMS                                                                                      \
+    INIT("--template xprotect --rooms 2 --recording-servers 12 --standby-pool 2 --target 'Log "    \
+         "in=99.98%' --target 'Recording=server 5m'")
+#define WIDE " --width 900"
+
+Test(first_reading, a_sweep_says_with_which_values_a_limit_is_exceeded)
+{
+    expect(TWO_SITES "@ sweep d.json --vary OperatorReaction=5m,2h --years 200" WIDE " >s; "
+                     "grep -c -e 'outages up to 1 h .* is exceeded .* with 2h, but not with 5m' "
+                     "-e '^OperatorReaction is the time' s; grep -c 'reacts in 5 min' s",
+           1, "2\n0\n");
+}
+
+Test(first_reading, a_what_if_lasts_until_its_limit_is_decided)
+{
+    expect(TWO_SITES "@ run d.json --fault 'PowerLoss Site A' --runs 1", 1,
+           "misses its target of 1 h");
+}
+
+Test(first_reading, weak_points_shows_lost_recording_without_a_target_for_it)
+{
+    expect(
+        INIT("--template failover-pair --recording-servers 4 --target 'Log in=5m'") "@ weak-points "
+                                                                                    "d.json "
+                                                                                    "--single-"
+                                                                                    "only" WIDE
+                                                                                    " | grep -c "
+                                                                                    "-e 'Recording "
+                                                                                    "on 1 of 4 "
+                                                                                    "servers.*"
+                                                                                    "until repair' "
+                                                                                    "-e 'cost: "
+                                                                                    "clustersim "
+                                                                                    "assess'",
+        0, "2\n");
+}
+
+Test(first_reading, another_architecture_counts_the_changes_that_it_needs)
+{
+    expect(SERVER "@ assess d.json --years 100" WIDE, 1, "Failover) instead, with 1 change ");
+}
+
+Test(first_reading, each_of_several_designs_has_a_verdict_on_all_its_targets)
+{
+    expect(SERVER "@ compare d.json --with Monitoring.Action=Restart --with "
+                  "Failures.SitePower.Every=5y --years 100" WIDE
+                  " | grep -c '^  [ABC]: .*targets missed$'",
+           0, "3\n");
+}
+
+Test(first_reading, a_campaign_recommends_no_purchase_against_overlaps_alone)
+{
+    expect(ROOMS "@ campaign d.json --years 2000 --report r.md" WIDE " >s; "
+                 "grep -c '1 of 2 targets missed, and 1 more only when failures overlap' s; "
+                 "grep -c 'failover recording server' r.md",
+           1, "1\n0\n");
+}
+
+Test(first_reading, changes_get_no_credit_for_what_was_met_before)
+{
+    expect(INIT("--template failover-pair --target 'Log in=5m'") "@ assess d.json --years 50" WIDE
+                                                                 " | head -1",
+           0, "The target is out of reach, but it comes closer");
+}
+
+Test(first_reading, advice_of_a_campaign_meets_the_limit_that_assess_says_it_meets)
+{
+    expect(INIT("--template xprotect --nodes S --recording-servers 2 --target 'Recording=server "
+                "10m'") "@ campaign d.json --years 5000 --report r.md >o; grep -A1 'failover "
+                        "recording server' r.md",
+           0, "All targets are then met, unless failures overlap.");
+}
