@@ -102,7 +102,6 @@ static void add_table(const struct cs_assessment_layout *layout)
         {cs_doc_fixed(document, CS_T_ADVICE_EFFECT), CS_ALIGN_START, 1}};
     bool has_estimates = false;
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
-    const char *above = NULL, *as_above = cs_doc_fixed(document, CS_T_ASSESS_AS_ABOVE);
     const struct cs_upgrade **useless = CS_NEW_ARRAY(document->arena, const struct cs_upgrade *,
                                                      assessment->n_upgrades + 1);
     size_t n_useless = 0;
@@ -116,12 +115,13 @@ static void add_table(const struct cs_assessment_layout *layout)
         if (effect == NULL) {
             useless[n_useless++] = it;
         } else {
-            add_option(document, it, cs_same_text(effect, above) ? as_above : effect);
-            above = effect;
+            add_option(document, it, effect);
         }
     }
     for (size_t i = 0; i < n_useless; i++) {
-        add_option(document, useless[i], i > 0 ? as_above : say_no_effect(summary));
+        add_option(document, useless[i],
+                   i > 0 ? cs_doc_fixed(document, CS_T_ASSESS_NO_EFFECT_AGAIN)
+                         : say_no_effect(summary));
     }
     if (!cs_doc_drop_if_empty(document) && has_estimates) {
         cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_ASSESS_OPTIONS_ARE));

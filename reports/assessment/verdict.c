@@ -187,8 +187,11 @@ void cs_select_verdict(struct cs_assessment_summary *summary)
         const struct cs_goal_row *lead = lead_of(&summary->goals);
         summary->state = say_state(summary, lead);
         summary->answer = say_answer(summary, lead);
-        summary->sentence = cs_join(words, cs_say_other_architecture(summary), " ",
-                                    say_outlook(summary));
+        const bool is_uncertain = summary->assessment->verdict == CS_ASSESS_REACHABLE &&
+                                  summary->assessment->after.chances.all < CS_NEARLY_ALL;
+        summary->sentence = cs_join(
+            words, is_uncertain ? cs_doc_fixed(words, CS_T_ASSESS_HOLDS_IF) : NULL, " ",
+            cs_join(words, cs_say_other_architecture(summary), " ", say_outlook(summary)));
     }
     for (size_t i = 0; i < summary->assessment->n_untested; i++) {
         summary->sentence = cs_join(

@@ -220,19 +220,20 @@ struct cs_document *cs_tell_sweep(struct cs_arena *arena, const struct cs_sizing
         return document;
     }
     cs_tell_sweep_summary(document, summary);
-    if (cs_end_first_screen(document)) {
-        return document;
-    }
     const struct cs_sizing **sizings = CS_NEW_ARRAY(arena, const struct cs_sizing *,
                                                     sweep->n_steps);
     for (size_t i = 0; i < sweep->n_steps; i++) {
         sizings[i] = sweep->steps[i].sizing;
-        /* Errors that all steps have are the design's. */
+    }
+    cs_doc_text(document, CS_INK_FAINT, cs_say_basis(document, sizings, sweep->n_steps));
+    if (cs_end_first_screen(document)) {
+        return document;
+    }
+    for (size_t i = 0; i < sweep->n_steps; i++) { /* errors that all steps have are the design's */
         cs_tell_errors(document, sizings, i,
                        i == 0 ? NULL : cs_sweep_setting(document, sweep, &sweep->steps[i]));
     }
     if (wish->pictured != NULL) {
-        cs_doc_text(document, CS_INK_FAINT, cs_say_basis(document, sizings, sweep->n_steps));
         cs_doc_conclusion(document);
     }
     tell_curves(document, summary, wish);

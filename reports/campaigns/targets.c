@@ -150,6 +150,11 @@ static void tell_limit(struct cs_document *document, const struct cs_sizing_swee
     if (most.step == NULL) {
         return;
     }
+    /* Of the values that are as good, the one nearest to the worst. */
+    for (const struct cs_sizing_step *it = least.step + 1; it < most.step; it++) {
+        const struct cs_sizing_service *own = cs_judged(cs_sizing_find(it->sizing, subject), kind);
+        least.step = cs_is_met(cs_target_standing(own, kind)) ? it : least.step;
+    }
     const char *often = cs_say_exceeded(document, most.service, kind);
     const char *rarely = cs_say_exceeded(document, least.service, kind);
     enum cs_fixed_text text = !(cs_exceeded(most.service, kind) > 0)    ? CS_T_SIZE_LIMIT_NEVER

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "reports/incident/clock.h"
+#include "reports/incident/replay.h"
 #include "reports/incident/summary.h"
 
 /* Whether another statement fits; if not, that is noted. */
@@ -122,6 +123,10 @@ static void add_questions(struct cs_incident_summary *summary)
         const struct cs_open_question *question = &incident->questions[i];
         CS_ASSERT((size_t)question->type < CS_LEN(texts));
         enum cs_fixed_text text = texts[question->type];
+        if (question->type == CS_OPEN_WHY_LOST && summary->report->replay != NULL &&
+            summary->report->replay->n_trials > 1) {
+            text = CS_T_INCIDENT_OPEN_WHY_LOST_REPLAYED;
+        }
         if (question->type == CS_OPEN_ROLES && incident->n_interruptions > 0) {
             text = CS_T_INCIDENT_OPEN_MORE_ROLES;
         } else if (question->type == CS_OPEN_WRITER && !has_known_writer(incident)) {

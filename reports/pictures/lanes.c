@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "outcome/pair.h"
 #include "reports/pictures/lanes_out.h"
 #include "reports/story/infrastructure.h"
 #include "sim/base/map.h"
@@ -235,10 +236,12 @@ static void take(struct maker *maker, const struct cs_record *record)
         take_disk(maker, lane, record);
     } else if (work) {
         bool works = strcmp(record->to, "working") == 0;
+        /* No record says when the other node takes over the users of a split brain. */
+        const bool has_server = works && !cs_pair_is_split(maker->story, record->t_us);
         const char *const *texts = maker->story->language->texts;
         begin_bar_of(maker, lane, record, texts[works ? CS_T_TONE_GOOD : CS_T_LANE_NOT_WORKING],
                      works ? CS_TONE_GOOD : CS_TONE_BAD,
-                     works ? name_or_none(record->object) : NULL);
+                     has_server ? name_or_none(record->object) : NULL);
     } else {
         begin_bar(maker, lane, record, record->to, present_holder(lane));
     }

@@ -72,7 +72,8 @@ static int licence_of(const struct cs_design *design)
 }
 
 /* Milestone advises Standard or Enterprise above 300 cameras (Advanced VMS 2014 administrator's
- * manual, page 17). A recording server whose cameras aren't counted is assumed to have 60. */
+ * manual, page 17; the text WAYS_FAIRNESS has the figure, too). A recording server whose cameras
+ * are not counted is assumed to have 60. */
 static bool is_large(const struct cs_design *design)
 {
     enum { EXPRESS_CAMERAS = 300, CAMERAS_EACH = 60 };

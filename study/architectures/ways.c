@@ -541,8 +541,11 @@ bool cs_architecture_find(struct cs_search *own, const struct cs_confirmed *answ
                           struct cs_assessment *assessment)
 {
     struct finding f = {0};
-    if (cs_way_of(own->design) == CS_WAYS || !cs_sizing_can_fail(answer->evaluation->sizing) ||
-        !cs_has_deciding_goal(&own->evaluator->goals)) {
+    if (cs_way_of(own->design) == CS_WAYS || !cs_sizing_can_fail(answer->evaluation->sizing)) {
+        return true;
+    }
+    assessment->skips_architectures = !cs_has_deciding_goal(&own->evaluator->goals);
+    if (assessment->skips_architectures) {
         return true;
     }
     if (!find(&f, own, answer)) {

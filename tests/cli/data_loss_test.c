@@ -110,8 +110,8 @@ Test(data_loss, no_advice_promises_a_target_that_it_meets_only_by_luck)
 
 Test(data_loss, a_met_target_says_what_it_assumes_about_the_backups)
 {
-    expect(DESIGN("", ".") WEAK, 0, "the design describes no site");
-    expect("@ assess d.json --years 1 --jobs 1 --width 200", 0, "the design describes no site");
+    expect(DESIGN("", ".") WEAK, 0, "does not say in which site");
+    expect("@ assess d.json --years 1 --jobs 1 --width 200", 0, "does not say in which site");
     expect(DESIGN("", ".SqlServer.Databases[].BackupTarget = \"\\\\\\\\FAR\\\\SQL\"") WEAK, 0,
            "does not describe their place");
 }

@@ -17,8 +17,8 @@
 
 Test(first_reading, a_sweep_says_with_which_values_a_limit_is_exceeded)
 {
-    expect(TWO_SITES "@ sweep d.json --vary OperatorReaction=5m,2h --years 200" WIDE " >s; "
-                     "grep -c -e 'outages up to 1 h .* is exceeded .* with 2h, but not with 5m' "
+    expect(TWO_SITES "@ sweep d.json --vary OperatorReaction=5m,10m,2h --years 200" WIDE " >s; "
+                     "grep -c -e 'outages up to 1 h .* is exceeded .* with 2h, but not with 10m' "
                      "-e '^OperatorReaction is the time' s; grep -c 'reacts in 5 min' s",
            1, "2\n0\n");
 }
@@ -81,4 +81,43 @@ Test(first_reading, advice_of_a_campaign_meets_the_limit_that_assess_says_it_mee
                 "10m'") "@ campaign d.json --years 5000 --report r.md >o; grep -A1 'failover "
                         "recording server' r.md",
            0, "All targets are then met, unless failures overlap.");
+}
+
+Test(first_reading, counts_of_other_targets_are_marked)
+{
+    expect(SERVER "@ compare d.json --with Monitoring.Action=Restart --with 'Targets={\"Log "
+                  "in\":\"1h\"}' --years 20" WIDE " | grep 'other targets than A' | cut -c3-4",
+           0, "C:\n");
+}
+
+Test(first_reading, an_assessment_qualifies_an_uncertain_result_below_its_headline)
+{
+    expect(SERVER "@ assess d.json --years 100" WIDE " | sed -n 2p", 0,
+           "That holds only if the assumed values");
+}
+
+Test(first_reading, an_assessment_without_targets_says_that_it_tried_one_architecture)
+{
+    expect(INIT("--template xprotect") "@ assess d.json --years 20" WIDE, 0,
+           "Other architectures may cost less");
+}
+
+Test(first_reading, no_server_is_named_for_the_users_of_a_split_brain)
+{
+    expect(
+        INIT(
+            "--template failover-pair --nodes P1,P2 --rooms 2 --control-room A,B") "@ run d.json "
+                                                                                   "--fault "
+                                                                                   "'CutLink Room "
+                                                                                   "A Room B' "
+                                                                                   "--fault "
+                                                                                   "'MendLink Room "
+                                                                                   "A Room B after "
+                                                                                   "40m' --runs 1 "
+                                                                                   "--report "
+                                                                                   "r.timeline.svg "
+                                                                                   ">o; grep -c "
+                                                                                   "'>P2<' "
+                                                                                   "r.timeline.svg",
+        0, "1\n");
 }

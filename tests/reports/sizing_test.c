@@ -452,8 +452,8 @@ Test(sizing, a_sweep_tells_where_it_stops_paying)
         {{3, 0.2, 0, 0.1}, "Values after 10 bring no significant improvement."},
         {{0.2, 0, 3, 4},
          "Up to 10, there is no significant increase in downtime; after it, there is."},
-        {{3, 2, 1, 0}, "20 is significantly better than all other values and at one end"},
-        {{0, 2, 1, 3}, "5 is significantly better than all other values and at one end"},
+        {{3, 2, 1, 0}, "The best value, 20, is at one end"},
+        {{0, 2, 1, 3}, "The best value, 5, is at one end"},
         {{3, 0, 2, 0.1}, "Equally good: 10; 20."},
         {{0.3, 0, 0.2, 0.1}, "no value adds more than 48 min of downtime per year to the lowest"},
     };

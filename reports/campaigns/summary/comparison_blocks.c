@@ -30,6 +30,16 @@ static void tell_facts(struct cs_document *document, const struct cs_comparison_
     cs_tell_optional(document, CS_INK_FAINT, summary->facts_left_out);
 }
 
+/* Counts of different targets can't be compared. */
+static const char *say_targets(const struct cs_document *words, const struct cs_sizing *first,
+                               const struct cs_sizing *own)
+{
+    const char *score = cs_say_score(words, own);
+    return score[0] == '\0' || cs_have_same_targets(words, first, own)
+               ? score
+               : CS_SAID(words, CS_T_FRONT_OTHER_TARGETS, {"text", score});
+}
+
 static void tell_designs(struct cs_document *document, const struct cs_comparison_summary *summary)
 {
     const struct cs_column columns[] = {
@@ -54,7 +64,7 @@ static void tell_designs(struct cs_document *document, const struct cs_compariso
         cs_tell_bar(document, row->downtime, row->service->downtime_us.value / most, CS_INK_BOLD);
         cs_tell_cell(document, row->difference);
         if (targets) {
-            cs_tell_cell(document, cs_say_score(document, designs[row->design]));
+            cs_tell_cell(document, say_targets(document, designs[0], designs[row->design]));
         }
     }
     cs_tell_optional(document, CS_INK_FAINT, summary->designs_left_out);

@@ -104,6 +104,9 @@ struct cs_target_rows cs_select_targets(const struct cs_document *words,
                                         const struct cs_sizing *const *designs,
                                         enum cs_sizing_target_kind from);
 
+bool cs_have_same_targets(const struct cs_document *words, const struct cs_sizing *one,
+                          const struct cs_sizing *other);
+
 /* "1 of 3 targets missed"; "" without targets (campaign_verdict.c). */
 const char *cs_say_score(const struct cs_document *words, const struct cs_sizing *sizing);
 

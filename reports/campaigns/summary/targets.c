@@ -127,9 +127,9 @@ static void leave_out(const struct cs_document *words, bool is_pair, struct cs_t
                              {"missed", cs_say_whole(words->arena, missed)});
 }
 
-struct cs_target_rows cs_select_targets(const struct cs_document *words,
-                                        const struct cs_sizing *const *designs,
-                                        enum cs_sizing_target_kind from)
+static struct cs_target_rows find_rows(const struct cs_document *words,
+                                       const struct cs_sizing *const *designs,
+                                       enum cs_sizing_target_kind from)
 {
     size_t most = (designs[0]->n_services + designs[1]->n_services) * CS_SIZING_TARGET_KINDS;
     struct cs_target_rows rows = {
@@ -143,6 +143,27 @@ struct cs_target_rows cs_select_targets(const struct cs_document *words,
             }
         }
     }
+    return rows;
+}
+
+bool cs_have_same_targets(const struct cs_document *words, const struct cs_sizing *one,
+                          const struct cs_sizing *other)
+{
+    const struct cs_sizing *const designs[2] = {one, other};
+    const struct cs_target_rows rows = find_rows(words, designs, CS_SIZING_AVAILABILITY);
+    bool same = true;
+    for (const struct cs_target_row *it = rows.list; same && it < rows.list + rows.count; it++) {
+        same = it->standings[0] != CS_STANDING_NONE && it->standings[1] != CS_STANDING_NONE &&
+               strcmp(it->target, cs_say_demand(words, it->services[1], it->kind)) == 0;
+    }
+    return same;
+}
+
+struct cs_target_rows cs_select_targets(const struct cs_document *words,
+                                        const struct cs_sizing *const *designs,
+                                        enum cs_sizing_target_kind from)
+{
+    struct cs_target_rows rows = find_rows(words, designs, from);
     qsort(rows.list, rows.count, sizeof *rows.list, by_importance);
     group(words, designs[0], &rows);
     leave_out(words, designs[0] != designs[1], &rows);

@@ -19,7 +19,8 @@ Test(weak_remedies, the_effect_is_the_worst_that_the_changed_design_has)
            "  (.text[8:] as $o | $a.effect | startswith(\"Recording: at most \\($o) instead\"))'"
            " advice rerun",
            0, "missed\ntrue\ntrue\ntrue\ntrue\n");
-    expect("jq -r .effect advice", 0, ". The target stays missed for recording: 1 min ");
+    expect("jq -r .effect advice", 0,
+           ". After these failures, the target stays missed for recording: 1 min ");
     expect(QUICK " --details | grep -cF \"$(jq -r .effect advice)\"", 0, "1\n");
     expect(QUICK " | grep 'Add a shared failover recording server'", 0,
            " A target stays missed.\n");
