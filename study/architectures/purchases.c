@@ -194,7 +194,9 @@ void cs_way_quote(struct cs_arena *arena, struct cs_built_way *built, const stru
         if (quoted.list[i].excluded != NULL &&
             (list[i].remedy != CS_R_NODE || needed.of[SERVERS] > present.of[SERVERS])) {
             forbidden = CS_FILLED(arena, cs_advice_language(),
-                                  way->is_present ? CS_T_WAYS_HAS_FORBIDDEN : CS_T_WAYS_FORBIDDEN,
+                                  way->is_present ? CS_T_WAYS_HAS_FORBIDDEN
+                                  : i == count    ? CS_T_WAYS_IS_FORBIDDEN
+                                                  : CS_T_WAYS_FORBIDDEN,
                                   {"name", list[i].id});
         }
     }

@@ -157,8 +157,8 @@ Test(architectures, a_large_system_gets_no_express_edition)
 Test(architectures, a_way_that_does_not_fit_has_a_reason)
 {
     expect(SERVER COMPARE "--set 'XProtect.Product=XProtect Professional+' --width 900", 0,
-           "Not compared: a cluster with shared storage, because the design lacks one of its "
-           "requirements (CHK-XP-PRODUCT");
+           "Not compared: a cluster with shared storage, a cluster with an availability group, "
+           "because the design lacks a requirement (CHK-XP-PRODUCT");
     expect(COMPARE
            "--forbid architecture --report r.html --report r.json --report r.svg --report r.csv",
            0, "No other architecture could be compared.");

@@ -85,3 +85,25 @@ Test(brevity, the_time_for_chkdsk_has_a_unit)
            "--width 300 | grep -c 'ChkDskTime  *25m '",
            0, "1\n");
 }
+
+Test(brevity, forbidden_architectures_share_a_sentence)
+{
+    expect("@ init design d.json --template xprotect --nodes S >o; "
+           "@ compare d.json --architectures --forbid architecture --years 20 --width 900",
+           0, "a cluster with an availability group, because that is forbidden.");
+}
+
+Test(brevity, a_document_on_weak_points_judges_its_only_target_once)
+{
+    expect("@ init design d.json --template failover-pair --target 'Log in=5m' >o; "
+           "@ weak-points d.json --single-only --report r.md >o; "
+           "grep -c 'Log in, limit 5 min' r.md; grep -c '^| Network .*Network failure' r.md",
+           0, "1\n1\n");
+}
+
+Test(brevity, rates_of_servers_and_of_computers_name_their_parts)
+{
+    expect("@ init design d.json --template xprotect --nodes N1,N2 >o; "
+           "@ campaign d.json --years 5 --report r.md >o; cat r.md",
+           0, "| Server hardware failure (N1, N2) |");
+}

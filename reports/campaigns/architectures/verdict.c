@@ -229,6 +229,29 @@ static const char *say_misses(const struct cs_document *words, const struct cs_a
     return cs_join(words, open, " ", lost);
 }
 
+/* Ways that were left out for the same reason share a sentence. */
+static const char *say_misfits(const struct cs_document *words, const struct cs_architectures *all)
+{
+    const char *text = NULL;
+    for (size_t i = 0; i < all->n_misfits; i++) {
+        const char *names = NULL, *reason = all->misfits[i].misfit;
+        bool is_said = false;
+        for (size_t k = 0; k < all->n_misfits; k++) {
+            if (strcmp(all->misfits[k].misfit, reason) == 0) {
+                is_said |= k < i;
+                names = cs_join(words, names, ", ",
+                                cs_doc_fixed(words, all->misfits[k].type->name));
+            }
+        }
+        if (!is_said) {
+            text = cs_join(
+                words, text, " ",
+                CS_SAID(words, CS_T_WAYS_NOT_COMPARED, {"name", names}, {"reason", reason}));
+        }
+    }
+    return text;
+}
+
 /* What the choice still misses or lacks, and the ways that were left out. */
 static const char *say_cautions(const struct cs_document *words, const struct cs_architectures *all)
 {
@@ -247,13 +270,7 @@ static const char *say_cautions(const struct cs_document *words, const struct cs
                                    {"value", errors}));
         }
     }
-    for (size_t i = 0; i < all->n_misfits; i++) {
-        text = cs_join(words, text, " ",
-                       CS_SAID(words, CS_T_WAYS_NOT_COMPARED,
-                               {"name", cs_doc_fixed(words, all->misfits[i].type->name)},
-                               {"reason", all->misfits[i].misfit}));
-    }
-    return text;
+    return cs_join(words, text, " ", say_misfits(words, all));
 }
 
 /* The ways whose notes have the sentence. */
