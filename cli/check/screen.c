@@ -140,7 +140,7 @@ static void print_review(struct cs_paper *paper, const struct screen *screen)
         paper, 0, CS_INK_PLAIN,
         cs_arena_printf(
             screen->arena,
-            "Checks: %zu passed. Targets, load and retention are not checked. Assumed values: %zu",
+            "Checks: %zu passed. Not checked: targets, load, retention. Assumed values: %zu",
             review->passed, review->n_assumed));
 }
 
