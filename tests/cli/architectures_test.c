@@ -247,7 +247,7 @@ Test(architectures, assess_changes_it_if_that_is_cheaper)
     expect(ASSESS MIRROR_ONLY
            "--price architecture:failover-pair=6000 --json | jq .summary.sentence",
            0, "Another architecture costs less in total.");
-    expect(ASSESS MIRROR_ONLY "--price architecture:failover-pair=6000 --width 900", 0,
+    expect(ASSESS MIRROR_ONLY "--price architecture:failover-pair=6000 --width 900", 1,
            "EUR 6,000, against EUR 18,000 for your design with its changes");
     expect(ASSESS MIRROR_ONLY "--price architecture:failover-pair=20000 " OTHER, 0,
            "[\"reachable\",\"availability-group\",\"unpriced\",null]");

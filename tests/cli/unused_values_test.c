@@ -85,6 +85,6 @@ Test(unused_values, a_comparison_counts_what_any_architecture_uses)
 
 Test(unused_values, check_says_what_it_leaves_out)
 {
-    expect(CLUSTER "@ check d.json | grep -o 'Targets.*checked.'",
-           "Targets, load and retention are not checked.\n");
+    expect(CLUSTER "@ check d.json | grep -o 'Not checked.*retention.'",
+           "Not checked: targets, load, retention.\n");
 }
