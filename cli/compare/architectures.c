@@ -136,7 +136,10 @@ int cs_compare_architectures(const struct cs_args *args, struct cs_plan_of_years
     }
     cs_warnings_forget_used(arena, source);
     struct cs_assess_request request = {
-        .plan = *plan, .may_add_years = !cs_args_has(args, "years") && plan->precision_ppm == 0};
+        .plan = *plan,
+        .may_add_years = !cs_args_has(args, "years") && plan->precision_ppm == 0,
+        .wants_weak_points = cs_args_has(args, "json") || cs_args_has(args, "report") ||
+                             cs_detail_of(args) >= CS_DETAIL_FULL};
     status = cs_assess_changes_read(args, source, &request);
     if (status != CS_EXIT_HELD) {
         return status;

@@ -60,7 +60,7 @@ static double patching_of(const struct cs_built_way *built, struct cs_memo memo)
 
 /* False when the user interrupted it. */
 static bool complete(struct cs_arena *arena, struct cs_found_way *it,
-                     const struct cs_workers *workers)
+                     const struct cs_assess_request *request)
 {
     struct cs_way *way = &it->built.way;
     const struct cs_evaluation *evaluation = it->evaluation;
@@ -70,12 +70,14 @@ static bool complete(struct cs_arena *arena, struct cs_found_way *it,
     name_controller(arena, evaluation->scenario->design, way->causes);
     way->method = cs_method_option(evaluation);
     way->sizing = evaluation->sizing;
-    struct cs_workers own = *workers;
+    struct cs_workers own = request->plan.workers;
     own.memo = cs_memo_for(evaluation->memo, "way %" PRIx64, cs_hash_text(way->service->subject));
     way->patching_us = patching_of(&it->built, own.memo);
     way->calm = cs_variant_story(
         arena, &(struct cs_variant){.scenario = evaluation->scenario, .until = CS_FIRST_FAULT});
-    return cs_way_find_outages(arena, evaluation->scenario, &subject, &own, way);
+    way->loss = cs_way_loss_of(arena, evaluation->scenario);
+    return !request->wants_weak_points ||
+           cs_way_find_outages(arena, evaluation->scenario, &subject, &own, way);
 }
 
 static struct cs_compared compare_years(struct cs_arena *arena, struct cs_ways *ways)
@@ -113,19 +115,18 @@ struct cs_compared_ways cs_ways_compare(struct cs_arena *arena,
                                         const struct cs_assess_request *request)
 {
     const struct cs_compared_ways nothing = {0};
-    const struct cs_workers *workers = &request->plan.workers;
     struct cs_search *own = cs_search_as_designed(arena, request);
     const struct cs_confirmed *answer = own == NULL ? NULL : cs_search_best(own);
     struct cs_ways *ways = answer == NULL ? NULL
                                           : cs_ways_find(own, answer, request->plan.options.about);
     for (size_t i = 0; ways != NULL && i < ways->count; i++) {
-        ways = complete(arena, &ways->found[i], workers) ? ways : NULL;
+        ways = complete(arena, &ways->found[i], request) ? ways : NULL;
     }
     if (ways == NULL) {
         return nothing;
     }
     if (ways->designed.evaluation != ways->present->evaluation) {
-        if (!complete(arena, &ways->designed, workers)) {
+        if (!complete(arena, &ways->designed, request)) {
             return nothing;
         }
         ways->result->as_designed = &ways->designed.built.way;

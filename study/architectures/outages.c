@@ -254,7 +254,6 @@ bool cs_way_find_outages(struct cs_arena *arena, const struct cs_scenario *scena
         way->patching = kept(arena, worst_server(search, subject, CS_V_INSTALL_UPDATES));
         cs_memo_keep(workers->memo, walk_servers, way);
     }
-    way->loss = worst_loss(arena, search);
     cs_arena_free(scratch);
     return true;
 }

@@ -5,14 +5,14 @@
 #include "study/architectures/result.h"
 #include "study/batch.h"
 
-/* Sets the way's outages, loss and single points of failure, in the arena. `scenario` is that of
+/* Sets the way's outages and single points of failure, in the arena. `scenario` is that of
  * its design for what-if runs, and `subject` has the compared services. False when the user
  * interrupted it. */
 CS_MUST_USE bool cs_way_find_outages(struct cs_arena *arena, const struct cs_scenario *scenario,
                                      const struct cs_subject *subject,
                                      const struct cs_workers *workers, struct cs_way *way);
 
-/* Only the loss, which needs no simulation. */
+/* The worst loss of data after a hardware failure. It needs no simulation. */
 struct cs_way_loss cs_way_loss_of(struct cs_arena *arena, const struct cs_scenario *scenario);
 
 #endif

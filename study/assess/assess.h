@@ -15,7 +15,7 @@ struct cs_assess_request {
     struct cs_upgrades upgrades;
     struct cs_plan_of_years plan; /* of the confirmations, with the seed and the workers */
     bool may_add_years;           /* as in struct cs_evaluator */
-    bool wants_weak_points;       /* for documents: all single failures, and pairs as designed */
+    bool wants_weak_points;       /* beyond the first screen: also failures that no target limits */
 };
 
 /* The search in the request's design, which is confirmed as it is. Both are the arena's; NULL when
