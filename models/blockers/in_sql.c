@@ -77,6 +77,8 @@ void cs_replicas_block(struct cs_walk *walk, int group)
             if (cs_has(cs_automatic_nodes(w, group), node)) {
                 (void)cs_node_blocks(walk, node);
             }
+        } else if (cs_has(w->resources[it->resource].start_broken, node)) {
+            continue; /* whatever the replica's state, the resource would not start there */
         } else if (engine_blocks(walk, node, it->resource)) {
             (void)cs_explain(walk, mark, CS_B_INSTANCE_DOWN, w->names.engine[node], NULL);
         } else if (k != last && !has_secondary && w->engines[node].state == CS_ENGINE_RUNNING) {

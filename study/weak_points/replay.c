@@ -152,7 +152,8 @@ static bool is_pause(const struct cs_failure *failure)
 static bool is_bad_update(const struct cs_failure *failure)
 {
     return failure->fault.n_steps > 1 && failure->fault.steps->verb == CS_V_BREAK_SERVICE &&
-           failure->part != NULL;
+           (failure->part != NULL ||
+            (failure->hazard != NULL && failure->hazard->kind == CS_HZ_BAD_UPDATE));
 }
 
 static const char *title_of(struct cs_arena *arena, const struct cs_weak_search *search,
