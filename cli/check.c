@@ -72,10 +72,13 @@ static void review_text(const struct cs_design_review *review, struct cs_arena *
                        priority_text(check->priority), check->id, finding->found,
                        finding->what_to_do, check->source);
         cs_paper_text(paper, 0, ink_of(check->priority), line.bytes);
-        if (finding->remedy != NULL && finding->remedy->n_changes > 0) {
-            cs_paper_text(paper, 2, CS_INK_FAINT,
-                          cs_arena_printf(arena, "%s. %s.", cs_check_remedy(arena, finding->remedy),
-                                          finding->remedy->title));
+        const struct cs_advice *remedy = finding->remedy;
+        if (remedy != NULL && (remedy->n_changes > 0 || remedy->purchases > 0)) {
+            cs_paper_text(
+                paper, 2, CS_INK_FAINT,
+                CS_FILLED(arena, cs_language_find("en"),
+                          remedy->price == NULL ? CS_T_REVIEW_REMEDY : CS_T_REVIEW_REMEDY_PRICED,
+                          {"id", remedy->id}, {"price", remedy->price}, {"title", remedy->title}));
         }
     }
     for (size_t i = 0; i < review->n_gaps; i++) {

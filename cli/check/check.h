@@ -10,9 +10,6 @@ void cs_check_screen(struct cs_paper *paper, struct cs_arena *arena,
                      const struct cs_design_review *const *reviews, size_t count, size_t n_unread,
                      const char *details);
 
-/* "Remedy: mirror (EUR 45,000)" */
-const char *cs_check_remedy(struct cs_arena *arena, const struct cs_advice *remedy);
-
 /* The place of the file with the most errors, then warnings, then recommendations. */
 size_t cs_check_worst(const struct cs_design_review *const *reviews, size_t count);
 

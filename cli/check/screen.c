@@ -3,6 +3,7 @@
 
 #include "cli/check/check.h"
 #include "cli/paths.h"
+#include "reports/document/advice.h"
 #include "reports/language/screen.h"
 #include "reports/review/review_report.h"
 
@@ -82,11 +83,15 @@ static const char *place_of(const struct screen *screen, const struct cs_design_
                                  (unsigned)finding->line);
 }
 
-const char *cs_check_remedy(struct cs_arena *arena, const struct cs_advice *remedy)
+/* A purchase has the words and the cost that the other commands give it. */
+static const char *next_step(struct cs_arena *arena, const struct cs_review_item *item)
 {
-    return CS_FILLED(arena, cs_language_find("en"),
-                     remedy->price == NULL ? CS_T_REVIEW_REMEDY : CS_T_REVIEW_REMEDY_PRICED,
-                     {"id", remedy->id}, {"price", remedy->price});
+    const struct cs_advice *remedy = item->first->remedy;
+    if (remedy == NULL || remedy->n_changes == 0) {
+        return item->first_step;
+    }
+    return cs_advice_with_cost(arena, cs_language_find("en"),
+                               remedy->purchases > 0 ? remedy->title : item->first_step, remedy);
 }
 
 static void print_findings(struct cs_paper *paper, const struct screen *screen,
@@ -99,17 +104,11 @@ static void print_findings(struct cs_paper *paper, const struct screen *screen,
     }
     for (size_t i = 0; i < summary->n_checks; i++) {
         const struct cs_review_item *item = &summary->checks[i];
-        const struct cs_advice *remedy = item->first->remedy;
-        if (remedy != NULL && remedy->purchases == 0 && remedy->price == NULL &&
-            !item->first->is_free) {
-            remedy = NULL; /* only purchases and corrections are worth the room */
-        }
         const struct cs_cell cells[] = {
             {item->numbers, width, CS_INK_FAINT},
-            {cs_arena_printf(screen->arena, "%s, %s: %s. %s%s%s.", item->severity,
-                             place_of(screen, item->first), item->found, item->first_step,
-                             remedy == NULL ? "" : ". ",
-                             remedy == NULL ? "" : cs_check_remedy(screen->arena, remedy)),
+            {cs_arena_printf(screen->arena, "%s, %s: %s. %s.", item->severity,
+                             place_of(screen, item->first), item->found,
+                             next_step(screen->arena, item)),
              0, CS_INK_PLAIN}};
         if (item->is_key) {
             cs_paper_row(paper, 2, cells, CS_LEN(cells));

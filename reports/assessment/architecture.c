@@ -17,7 +17,12 @@ static const struct {
 const char *cs_say_other_architecture(const struct cs_assessment_summary *summary)
 {
     const struct cs_other_architecture *other = summary->assessment->architecture;
-    return other == NULL ? NULL : cs_doc_fixed(summary->words, reasons[other->reason].verdict);
+    return other == NULL
+               ? NULL
+               : CS_SAID(summary->words, reasons[other->reason].verdict,
+                         {"condition", other->is_installed
+                                           ? ""
+                                           : cs_doc_fixed(summary->words, CS_T_WAYS_IF_NEW)});
 }
 
 static const char *say_total(const struct cs_document *words, const struct cs_price *price)

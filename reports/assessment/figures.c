@@ -49,17 +49,6 @@ const char *cs_say_changes(const struct cs_assessment_summary *summary,
                          {"price", design->price.text});
 }
 
-const char *cs_say_series(const struct cs_document *words, const char *const *items, size_t count,
-                          enum cs_fixed_text last)
-{
-    const char *text = NULL;
-    for (size_t i = 0; i < count; i++) {
-        text = i > 0 && i + 1 == count ? CS_SAID(words, last, {"first", text}, {"last", items[i]})
-                                       : cs_join(words, text, ", ", items[i]);
-    }
-    return text;
-}
-
 bool cs_combination_has(const struct cs_combination *combination, const struct cs_upgrade *upgrade)
 {
     for (size_t i = 0; i < combination->n_upgrades; i++) {

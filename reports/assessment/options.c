@@ -119,9 +119,7 @@ static void add_table(const struct cs_assessment_layout *layout)
         }
     }
     for (size_t i = 0; i < n_useless; i++) {
-        add_option(document, useless[i],
-                   i > 0 ? cs_doc_fixed(document, CS_T_ASSESS_NO_EFFECT_AGAIN)
-                         : say_no_effect(summary));
+        add_option(document, useless[i], say_no_effect(summary));
     }
     if (!cs_doc_drop_if_empty(document) && has_estimates) {
         cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_ASSESS_OPTIONS_ARE));

@@ -202,7 +202,10 @@ static const char *say_gain(const struct cs_assessment_summary *summary, const s
     bool by_frequency = from->result == to->result && from->misses > 0 && to->misses > 0 &&
                         from->lasts == to->lasts &&
                         (to->lasts || !differ((double)from->value, (double)to->value));
-    enum cs_fixed_text text = goal->types == 0         ? CS_T_ASSESS_GAIN_OF
+    const bool is_same_loss = goal->types == 0 && from->result == to->result &&
+                              from->value == to->value && to->n_missed_by < from->n_missed_by;
+    enum cs_fixed_text text = is_same_loss             ? CS_T_ASSESS_GAIN_FEWER
+                              : goal->types == 0       ? CS_T_ASSESS_GAIN_OF
                               : by_count               ? CS_T_ASSESS_GAIN_COUNT
                               : by_frequency           ? CS_T_ASSESS_GAIN_OFTEN
                               : goal->unstored != NULL ? CS_T_ASSESS_GAIN_LOSS_AFTER
@@ -210,7 +213,7 @@ static const char *say_gain(const struct cs_assessment_summary *summary, const s
     const char *texts[CS_BOTH];
     for (int side = 0; side < CS_BOTH; side++) {
         const struct cs_single_standing *it = both[side];
-        texts[side] = text == CS_T_ASSESS_GAIN_COUNT   ? cs_doc_number(words, it->n_missed_by)
+        texts[side] = by_count || is_same_loss         ? cs_doc_number(words, it->n_missed_by)
                       : text == CS_T_ASSESS_GAIN_OFTEN ? say_frequency(summary, goal, it->misses)
                       : it->result == CS_TARGET_UNDECIDED
                           ? cs_doc_fixed(words, CS_T_ASSESS_NOT_KNOWN)

@@ -94,9 +94,11 @@ void cs_assessment_add_overview(const struct cs_assessment_layout *layout)
         add_alternatives(layout);
     }
     cs_doc_section(document, "risks", CS_T_ASSESS_RISKS);
-    cs_tell_optional(document, CS_INK_PLAIN, needs_causes ? summary->remaining : NULL);
+    cs_tell_optional(document, CS_INK_PLAIN,
+                     needs_causes || !document->is_screen ? summary->remaining : NULL);
     cs_tell_optional(document, CS_INK_PLAIN, summary->operators);
-    cs_tell_optional(document, CS_INK_PLAIN, summary->robustness);
+    cs_tell_optional(document, CS_INK_PLAIN,
+                     cs_is_met_uncertainly(summary->assessment) ? NULL : summary->robustness);
     const char *const notes[] = {summary->budget,
                                  summary->choice,
                                  layout->is_terminal ? summary->assessment->unused_prices : NULL,

@@ -25,6 +25,20 @@ static const char *name_of(const struct cs_document *words, const struct cs_subj
     return subject->name;
 }
 
+/* To the second, if a downtime that misses it is rounded up to the same figure. */
+static const char *say_allowed(const struct cs_document *words, const struct cs_subject_row *row)
+{
+    const double allowed = (double)row->limit->allowed;
+    for (int side = 0; side < CS_BOTH; side++) {
+        const double downtime = row->services[side]->downtime_us.value;
+        if (downtime > allowed && cs_rough(downtime) > allowed &&
+            cs_rough(downtime) == cs_rough(allowed)) {
+            return cs_say_span(words->arena, allowed);
+        }
+    }
+    return cs_say_roughly(words->arena, allowed);
+}
+
 static struct cs_subject_row subject_row(const struct cs_assessment_summary *summary, size_t place)
 {
     const struct cs_document *words = summary->words;
@@ -45,7 +59,7 @@ static struct cs_subject_row subject_row(const struct cs_assessment_summary *sum
         const struct cs_goal *goal = &assessment->goals[g];
         if (goal->subject == place && goal->kind == CS_GOAL_AVAILABILITY) {
             row.limit = goal;
-            row.allowed = cs_say_roughly(words->arena, (double)goal->allowed);
+            row.allowed = say_allowed(words, &row);
         }
     }
     row.name = name_of(words, subject, &row);
@@ -86,7 +100,8 @@ static const char *say_causes(const struct cs_assessment_summary *summary, size_
                                   {"name", summary->subjects[subject].in_text}, {"causes", list});
 }
 
-/* What keeps each target missed; if none is, the causes of the subject with the least to spare. */
+/* What keeps each target missed; if none is, the causes of downtime, beginning with the
+ * subject that has the least to spare. */
 static const char *say_remaining(const struct cs_assessment_summary *summary)
 {
     const struct cs_document *words = summary->words;
@@ -100,11 +115,15 @@ static const char *say_remaining(const struct cs_assessment_summary *summary)
                                : cs_say_missed_by(summary, row, CS_AFTER));
         }
     }
-    for (size_t s = 0;
-         summary->goals.count == 0 && s < summary->assessment->n_subjects && s < MISSES_TOLD; s++) {
-        text = cs_join(words, text, " ", say_causes(summary, s));
+    if (text != NULL) {
+        return text;
     }
-    return text != NULL ? text : say_causes(summary, summary->focus);
+    const size_t first = summary->goals.count == 0 ? 0 : summary->focus;
+    const size_t count = summary->assessment->n_subjects;
+    for (size_t i = 0; i < count && i < MISSES_TOLD; i++) {
+        text = cs_join(words, text, " ", say_causes(summary, (first + i) % count));
+    }
+    return text;
 }
 
 static const char *title_of(const struct cs_assessment_summary *summary)
@@ -141,8 +160,8 @@ cs_assessment_summary_make(struct cs_arena *arena, const struct cs_assessment_re
     select_subjects(summary);
     summary->goals = cs_select_goals(summary);
     cs_select_steps(summary);
-    cs_select_verdict(summary);
     cs_select_doubts(summary);
+    cs_select_verdict(summary);
     cs_select_choice(summary);
     cs_select_cautions(summary);
     summary->remaining = say_remaining(summary);

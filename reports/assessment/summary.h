@@ -109,6 +109,10 @@ cs_assessment_summary_make(struct cs_arena *arena, const struct cs_assessment_re
 /* A downtime per year, as campaigns have it. */
 const char *cs_say_downtime(const struct cs_document *words, const struct cs_estimate *downtime);
 
+/* Whether all targets are met, but not in nearly all plausible cases. The verdict then includes
+ * the summary's `robustness`. */
+bool cs_is_met_uncertainly(const struct cs_assessment *assessment);
+
 /* "setting", "EUR 6,000", "2 purchases" */
 const char *cs_say_price(const struct cs_document *words, const struct cs_price *price);
 
@@ -122,10 +126,6 @@ const char *cs_say_amount(const struct cs_document *words, const struct cs_price
  * each step counts as one change, as in its table. */
 const char *cs_say_changes(const struct cs_assessment_summary *summary,
                            const struct cs_combination *design);
-
-/* "a", "a and b", "a, b and c" with `last` CS_T_ASSESS_AND; NULL without items. */
-const char *cs_say_series(const struct cs_document *words, const char *const *items, size_t count,
-                          enum cs_fixed_text last);
 
 /* Of a run that the user chose. */
 const char *cs_scenario_title(const struct cs_report *run);

@@ -23,6 +23,9 @@ static const char *say(const struct cs_assessment_summary *summary, enum cs_fixe
                 {"count", cs_doc_number(words, count)},
                 {"total", cs_doc_number(words, cs_count_targets(assessment))},
                 {"exception", exception == NULL ? "" : exception}, {"beyond", beyond},
+                {"condition", cs_is_met_uncertainly(assessment)
+                                  ? cs_doc_fixed(words, CS_T_ASSESS_AS_ASSUMED)
+                                  : ""},
                 {"changes", cs_say_changes(summary, assessment->after.combination)}));
 }
 
@@ -128,6 +131,12 @@ static const char *say_answer(const struct cs_assessment_summary *summary,
     return say(summary, is_one ? CS_T_ASSESS_REACHES_ONE : text, lead, 0);
 }
 
+bool cs_is_met_uncertainly(const struct cs_assessment *assessment)
+{
+    return (assessment->verdict == CS_ASSESS_MET || assessment->verdict == CS_ASSESS_REACHABLE) &&
+           assessment->after.chances.all < CS_NEARLY_ALL;
+}
+
 /* What would decide, or that nothing is needed; NULL: the tables say it all. */
 static const char *say_outlook(const struct cs_assessment_summary *summary)
 {
@@ -141,12 +150,9 @@ static const char *say_outlook(const struct cs_assessment_summary *summary)
                                        ? CS_T_ASSESS_NO_BACKUPS
                                        : CS_T_ASSESS_MORE_YEARS);
     }
-    if (assessment->verdict != CS_ASSESS_MET || assessment->n_steps > 0) {
-        return NULL;
-    }
-    return cs_doc_fixed(words, assessment->after.chances.all < CS_NEARLY_ALL
-                                   ? CS_T_ASSESS_NO_NEED_IF
-                                   : CS_T_ASSESS_NO_NEED);
+    const bool needs_nothing = assessment->verdict == CS_ASSESS_MET && assessment->n_steps == 0 &&
+                               !cs_is_met_uncertainly(assessment);
+    return needs_nothing ? cs_doc_fixed(words, CS_T_ASSESS_NO_NEED) : NULL;
 }
 
 static void select_without_targets(struct cs_assessment_summary *summary)
@@ -187,10 +193,8 @@ void cs_select_verdict(struct cs_assessment_summary *summary)
         const struct cs_goal_row *lead = lead_of(&summary->goals);
         summary->state = say_state(summary, lead);
         summary->answer = say_answer(summary, lead);
-        const bool is_uncertain = summary->assessment->verdict == CS_ASSESS_REACHABLE &&
-                                  summary->assessment->after.chances.all < CS_NEARLY_ALL;
         summary->sentence = cs_join(
-            words, is_uncertain ? cs_doc_fixed(words, CS_T_ASSESS_HOLDS_IF) : NULL, " ",
+            words, cs_is_met_uncertainly(summary->assessment) ? summary->robustness : NULL, " ",
             cs_join(words, cs_say_other_architecture(summary), " ", say_outlook(summary)));
     }
     for (size_t i = 0; i < summary->assessment->n_untested; i++) {

@@ -1,7 +1,6 @@
 /* Targets for the availability of services: met or missed, and what that rests on. */
-#include <string.h>
-
 #include <math.h>
+#include <string.h>
 
 #include "reports/campaigns/summary/parts.h"
 

@@ -1,6 +1,25 @@
 #include "reports/document/advice.h"
 
 #include "reports/document/document.h"
+#include "reports/language/numbers.h"
+
+const char *cs_advice_cost(struct cs_arena *arena, const struct cs_language *language,
+                           const struct cs_advice *advice)
+{
+    if (advice->price != NULL) {
+        return advice->price;
+    }
+    return CS_FILLED(arena, language,
+                     advice->purchases == 0 ? CS_T_ADVICE_NO_PURCHASE : CS_T_ASSESS_PURCHASES,
+                     {"count", cs_say_whole(arena, (uint64_t)advice->purchases)});
+}
+
+const char *cs_advice_with_cost(struct cs_arena *arena, const struct cs_language *language,
+                                const char *title, const struct cs_advice *advice)
+{
+    return CS_FILLED(arena, language, CS_T_WAYS_WITH, {"text", title},
+                     {"detail", cs_advice_cost(arena, language, advice)});
+}
 
 const char *cs_advice_drawbacks(struct cs_arena *arena, const struct cs_advice *advice)
 {

@@ -6,6 +6,13 @@
 
 struct cs_arena;
 struct cs_document;
+struct cs_language;
+
+/* "EUR 6,000"; without a price "2 purchases" or "no purchase". The texts are the arena's. */
+const char *cs_advice_cost(struct cs_arena *arena, const struct cs_language *language,
+                           const struct cs_advice *advice);
+const char *cs_advice_with_cost(struct cs_arena *arena, const struct cs_language *language,
+                                const char *title, const struct cs_advice *advice);
 
 /* What the change does, and how many of the `missed` targets it meets. */
 const char *cs_doc_advice_effect(const struct cs_document *document, const struct cs_advice *advice,

@@ -200,6 +200,25 @@ static bool is_takeover(const struct teller *teller, size_t service, size_t outa
            cs_takeover_of(teller->story, &it->served->outages[outage]) != NULL;
 }
 
+/* How many of the first `end` services are log-ins with the very outages of `served`. */
+static size_t count_same_logins(const struct teller *teller, const struct cs_served *served,
+                                size_t end)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < end; i++) {
+        const struct cs_served *other = teller->services->list[i].served;
+        bool is_same = teller->services->list[i].rank == CS_SERVICE_LOG_IN &&
+                       other->n_outages == served->n_outages &&
+                       cs_is_same_service_family(other->told->id, served->told->id);
+        for (size_t j = 0; is_same && other != served && j < served->n_outages; j++) {
+            is_same = other->outages[j].from == served->outages[j].from &&
+                      other->outages[j].to == served->outages[j].to;
+        }
+        count += is_same;
+    }
+    return count;
+}
+
 /* The most important service and log-in have steps of their own: their return, and their loss if
  * it comes long after what caused it. */
 static void add_services(struct teller *teller)
@@ -213,6 +232,9 @@ static void add_services(struct teller *teller)
     }
     for (size_t i = 0; i < services->interrupted; i++) {
         const struct cs_served *served = services->list[i].served;
+        if (count_same_logins(teller, served, i) > 0) {
+            continue;
+        }
         bool is_told = i == 0 || services->list[i].rank == CS_SERVICE_LOG_IN;
         for (size_t j = 0; j < served->n_outages; j++) {
             const struct cs_outage *outage = &served->outages[j];
@@ -664,9 +686,12 @@ static const char *takeover_text(const struct teller *teller, const struct cs_re
 
 static const char *text_of(const struct teller *teller, const struct item *item)
 {
-    const char *name = item->served == NULL
-                           ? ""
-                           : cs_summary_name(teller->report, teller->services, item->served, 1);
+    const char *name = "";
+    if (item->served != NULL) {
+        const size_t count = count_same_logins(teller, item->served, teller->services->interrupted);
+        name = cs_summary_name(teller->report, teller->services, item->served,
+                               count > 0 ? count : 1);
+    }
     switch ((int)item->kind) {
     case CS_EVENT_RETRY:
         return FILLED(teller, CS_T_STEP_RETRY, {"name", name_of(teller, item->record->subject)});

@@ -103,8 +103,12 @@ static const struct cs_advice *to_measure(const struct cs_advice_list *advice)
 static void say_advice(struct cs_document *document, const struct cs_summary *summary)
 {
     const struct cs_advice_list *advice = document->report->advice;
+    if (advice == NULL || advice->count == 0) {
+        return;
+    }
     const struct cs_advice *measure = to_measure(advice);
-    if (advice != NULL && advice->count > 0 && advice->list[0].saved > 0) {
+    const char *cost = cs_advice_cost(document->arena, document->cover->language, advice->list);
+    if (advice->list[0].saved > 0) {
         struct cs_advice best = advice->list[0];
         size_t missed = cs_targets_missed_here(summary->services.targets);
         const struct cs_served *served = cs_served_used(
@@ -114,7 +118,7 @@ static void say_advice(struct cs_document *document, const struct cs_summary *su
             span = FILLED(document, CS_T_ADVICE_OR_MORE, {"span", span});
         }
         best.effect = FILLED(
-            document, CS_T_ADVICE_FIRST, {"title", best.title}, {"span", span},
+            document, CS_T_ADVICE_FIRST, {"title", best.title}, {"cost", cost}, {"span", span},
             {"name",
              cs_service_name(document->arena, document->report->story->language, best.service)});
         const char *text = cs_doc_advice_effect(document, &best, missed);
@@ -126,17 +130,16 @@ static void say_advice(struct cs_document *document, const struct cs_summary *su
                     !cs_has_side_effects(document, &best)
                         ? text
                         : cs_arena_printf(document->arena, "%s %s", text, best.side_effects->text));
-    } else if (advice != NULL && advice->count > 0 && advice->list[0].kind == CS_ADVICE_PROCEDURE) {
+    } else if (advice->list[0].kind == CS_ADVICE_PROCEDURE) {
         cs_doc_text(document, CS_INK_PLAIN,
                     FILLED(document, CS_T_PROCEDURE_FIRST, {"title", advice->list[0].title},
                            {"effect", advice->list[0].effect}));
-    } else if (advice != NULL && advice->count > 0 &&
-               advice->list[0].kind == CS_ADVICE_NOT_SIMULATED) {
+    } else if (advice->list[0].kind == CS_ADVICE_NOT_SIMULATED) {
         cs_doc_text(document, CS_INK_PLAIN,
                     FILLED(document,
                            advice->list[0].is_assessed ? CS_T_ADVICE_FIRST_ASSESSED
                                                        : CS_T_ADVICE_FIRST_UNTRIED,
-                           {"title", advice->list[0].title}));
+                           {"title", advice->list[0].title}, {"cost", cost}));
     }
     if (measure != NULL) {
         cs_doc_text(document, CS_INK_PLAIN,

@@ -46,7 +46,10 @@ static void join_alike(const struct cs_drawing *drawing, struct cs_lanes *lanes)
         if (servers > 1) {
             const char *family = cs_arena_text(drawing->arena, lane->id,
                                                cs_service_family_length(lane->id));
-            lane->label = CS_FILLED(drawing->arena, drawing->language, CS_T_APPENDIX_LANE_SERVERS,
+            lane->label = CS_FILLED(drawing->arena, drawing->language,
+                                    cs_service_workstation(lane->id) == NULL
+                                        ? CS_T_APPENDIX_LANE_SERVERS
+                                        : CS_T_APPENDIX_LANE_WORKSTATIONS,
                                     {"name", cs_story_name(family)},
                                     {"count", cs_arena_printf(drawing->arena, "%zu", servers)});
             lane->bars = CS_COPY_ARRAY(drawing->arena, lane->bars, lane->count);

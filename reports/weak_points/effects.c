@@ -107,6 +107,7 @@ static size_t add_single(const struct cs_weak_words *words, struct cs_weak_row *
         *line = line_of(words, finding, effect->outage, effect->downtime_per_year,
                         &effect->cameras);
         line->missed = effect->missed;
+        line->has_limit = effect->missed || effect->outage->service->subject->has_limit;
         line->is_named = i == 0 || (row->n_named < CS_WEAK_MOST_LINES &&
                                     matters(effect->outage, names_lasting));
         row->n_named += line->is_named;
@@ -171,7 +172,7 @@ static void merge_named(const struct cs_weak_words *words, struct cs_weak_row *r
     row->merged = CS_NEW_ARRAY(words->arena, struct cs_weak_line, row->n_named);
     struct cs_weak_line *last = NULL;
     for (const struct cs_weak_line *it = row->lines; it < row->lines + row->n_lines; it++) {
-        if (it->is_named && last != NULL && last->missed == it->missed &&
+        if (it->is_named && last != NULL && (last->missed == it->missed || !it->has_limit) &&
             cs_same_text(last->outage, it->outage) && cs_same_text(last->downtime, it->downtime)) {
             last->service = CS_WEAK_SAY(words, CS_T_WEAK_COMMA, {"first", last->service},
                                         {"second", it->service});

@@ -33,7 +33,10 @@ static void add_changes(const struct cs_weak_layout *layout)
 static void add_table_note(const struct cs_weak_layout *layout)
 {
     const struct cs_weak_summary *summary = layout->summary;
-    bool has_two = false, has_unrated = false;
+    bool has_two = false, has_unrated = false, has_recording = false;
+    for (size_t i = 0; i < summary->points->n_services; i++) {
+        has_recording |= summary->points->services[i].rank == CS_SERVICE_RECORDING;
+    }
     for (size_t i = 0; i < summary->points->n_findings; i++) {
         const struct cs_weak_row *row = &summary->rows[i];
         has_two = has_two || (row->is_shown && row->finding->n_steps == 2);
@@ -44,6 +47,7 @@ static void add_table_note(const struct cs_weak_layout *layout)
         enum cs_fixed_text text;
     } sentences[] = {{summary->points->findings->defeats_domains, CS_T_WEAK_DOMAINS_FIRST},
                      {true, CS_T_WEAK_FIGURES_ARE},
+                     {has_recording, CS_T_WEAK_PER_SERVER},
                      {has_two, CS_T_WEAK_KINDS_ARE},
                      {has_unrated, CS_T_WEAK_NO_RATE_IS},
                      {!cs_has_appendix(layout->document->cover), CS_T_WEAK_IN_FULL}};
@@ -55,6 +59,16 @@ static void add_table_note(const struct cs_weak_layout *layout)
         }
     }
     cs_doc_text(layout->document, CS_INK_FAINT, cs_text_keep(summary->words.arena, &note));
+}
+
+/* Whether the overview of the verdicts is shorter than their full tables. */
+static bool needs_overview(const struct cs_weak_summary *summary)
+{
+    bool is_shorter = summary->n_judged != 1;
+    for (size_t i = 0; !is_shorter && i < summary->judged->n_types; i++) {
+        is_shorter = summary->judged->types[i].verdict->limit == 0;
+    }
+    return is_shorter;
 }
 
 static void add_summary(const struct cs_weak_layout *layout)
@@ -71,7 +85,11 @@ static void add_summary(const struct cs_weak_layout *layout)
     cs_doc_headline(layout->document, CS_INK_BOLD, headline, sentence[0] == '\0' ? NULL : sentence);
     cs_weak_add_text(layout, CS_INK_DOUBT, summary->partial);
     cs_weak_add_verdict(layout);
-    cs_weak_add_verdicts(layout);
+    if (needs_overview(summary)) {
+        cs_weak_add_verdicts(layout);
+    } else {
+        cs_weak_add_all_verdicts(layout);
+    }
     if (summary->added.count + summary->worse.count + summary->gone.count + summary->better.count >
         0) {
         cs_doc_section(layout->document, "differences", CS_T_WEAK_DIFFERENCES);
@@ -188,10 +206,8 @@ static void add_all_changes(const struct cs_weak_layout *layout)
         const char *numbers = it->advice == NULL ? NULL : say_helped(layout, it);
         if (numbers != NULL) {
             cs_doc_add(document,
-                       it->advice->price == NULL ? it->advice->title
-                                                 : CS_WEAK_SAY(&summary->words, CS_T_WEAK_PRICED,
-                                                               {"title", it->advice->title},
-                                                               {"price", it->advice->price}),
+                       cs_advice_with_cost(document->arena, summary->words.language,
+                                           it->advice->title, it->advice),
                        CS_INK_PLAIN, 0);
             cs_doc_add(document, numbers, CS_INK_PLAIN, 0);
             cs_doc_add(document, cs_advice_drawbacks(document->arena, it->advice), CS_INK_PLAIN, 0);
@@ -254,7 +270,9 @@ struct cs_document *cs_weak_document(const struct cs_weak_summary *summary)
     if (!is_short) {
         add_reasons(&layout);
     }
-    cs_weak_add_all_verdicts(&layout);
+    if (needs_overview(summary)) {
+        cs_weak_add_all_verdicts(&layout);
+    }
     add_design(&layout);
     if (!is_short) {
         add_findings(&layout);

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "reports/document/advice.h"
 #include "reports/language/folders.h"
 #include "reports/language/numbers.h"
 
@@ -326,9 +327,9 @@ static const char *say_change(const struct cs_weak_words *words, const struct cs
             title = CS_WEAK_SAY(words, CS_T_WEAK_BY_SETTING, {"title", title}, {"name", dot + 1});
         }
     }
-    return advice->price == NULL
-               ? title
-               : CS_WEAK_SAY(words, CS_T_WEAK_PRICED, {"title", title}, {"price", advice->price});
+    const bool is_called_free = row->is_flaw && advice->purchases == 0 && advice->price == NULL;
+    return is_called_free ? title
+                          : cs_advice_with_cost(words->arena, words->language, title, advice);
 }
 
 static void add_change(struct cs_weak_summary *summary, const struct cs_weak_row *row)

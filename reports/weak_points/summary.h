@@ -23,7 +23,7 @@ struct cs_weak_line {
     const char *brief;    /* "Log in: until repair" */
     const char *downtime; /* a year, of one server: "1 h 52 min"; NULL: unknown */
     const char *replay;   /* of that outage; NULL in a row of two failures */
-    bool missed;
+    bool has_limit, missed;
     bool is_named; /* in tables and in the row's `impact` */
 };
 

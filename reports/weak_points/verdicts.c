@@ -126,21 +126,6 @@ static const char *with_limit(const struct cs_weak_words *words, const char *tex
                                     {"span", cs_weak_span(words, limit)});
 }
 
-static const char *say_worst(const struct cs_weak_words *words, const struct cs_weak_judgement *it)
-{
-    return it->row == NULL
-               ? ""
-               : CS_WEAK_SAY(words, CS_T_WEAK_IN_ROW, {"title", it->verdict->failure->title},
-                             {"number", it->row->number});
-}
-
-/* For one target, the overview of a document has room for all that the full table says. */
-static bool is_overview_enough(const struct cs_weak_layout *layout)
-{
-    return layout->summary->n_judged == 1 && layout->paper == NULL &&
-           !cs_has_appendix(layout->document->cover);
-}
-
 /* Those that are missed have precedence; the order stays. */
 static size_t choose_columns(const struct cs_weak_summary *summary,
                              const struct cs_weak_judged **chosen)
@@ -184,12 +169,7 @@ void cs_weak_add_verdicts(const struct cs_weak_layout *layout)
         columns[1 + k] = (struct cs_column){
             with_limit(words, chosen[k]->subject->name, chosen[k]->limit), CS_ALIGN_START, 1};
     }
-    const bool names_worst = is_overview_enough(layout);
-    if (names_worst) {
-        columns[2] = (struct cs_column){cs_doc_fixed(document, CS_T_WEAK_WORST_FAILURE),
-                                        CS_ALIGN_START, 1};
-    }
-    cs_doc_table(document, NULL, columns, 1 + count + names_worst);
+    cs_doc_table(document, NULL, columns, 1 + count);
     for (size_t t = 0; t < chosen[0]->n_types; t++) {
         bool has_limit = false;
         for (size_t k = 0; k < count; k++) {
@@ -210,9 +190,6 @@ void cs_weak_add_verdicts(const struct cs_weak_layout *layout)
             }
             cs_doc_add(document, it->verdict->limit > 0 ? text : "", ink_of(it), 0);
         }
-        if (names_worst) {
-            cs_doc_add(document, say_worst(words, &chosen[0]->types[t]), CS_INK_PLAIN, 0);
-        }
     }
     if (!cs_doc_drop_if_empty(document) && count < layout->summary->n_judged) {
         cs_doc_text(document, CS_INK_FAINT,
@@ -224,6 +201,14 @@ void cs_weak_add_verdicts(const struct cs_weak_layout *layout)
 
 /* ---- In full: a table for each target ---- */
 
+static const char *say_worst(const struct cs_weak_words *words, const struct cs_weak_judgement *it)
+{
+    return it->row == NULL
+               ? ""
+               : CS_WEAK_SAY(words, CS_T_WEAK_IN_ROW, {"title", it->verdict->failure->title},
+                             {"number", it->row->number});
+}
+
 void cs_weak_add_all_verdicts(const struct cs_weak_layout *layout)
 {
     struct cs_document *document = layout->document;
@@ -234,14 +219,14 @@ void cs_weak_add_all_verdicts(const struct cs_weak_layout *layout)
         {cs_doc_fixed(document, CS_T_WEAK_WORST_FAILURE), CS_ALIGN_START, 5},
         {cs_doc_fixed(document, CS_T_WEAK_OUTAGE), CS_ALIGN_START, 4},
         {cs_doc_fixed(document, CS_T_WEAK_HOW_OFTEN_MISSED), CS_ALIGN_START, 3}};
-    if (summary->n_judged == 0 || is_overview_enough(layout)) {
+    if (summary->n_judged == 0) {
         return;
     }
     cs_doc_section(document, "verdicts", CS_T_WEAK_VERDICTS);
     for (const struct cs_weak_judged *judged = summary->judged;
          judged < summary->judged + summary->n_judged; judged++) {
         cs_doc_heading(document, with_limit(words, judged->subject->name, judged->limit));
-        cs_doc_table(document, NULL, columns, CS_LEN(columns));
+        cs_doc_table(document, NULL, columns, CS_LEN(columns) - !judged->missed);
         for (const struct cs_weak_judgement *it = judged->types;
              it < judged->types + judged->n_types; it++) {
             if (is_harmless_rest(&judged, 1, (size_t)(it - judged->types))) {
@@ -258,7 +243,10 @@ void cs_weak_add_all_verdicts(const struct cs_weak_layout *layout)
             cs_doc_add(document,
                        with_limit(words, it->text, judged->limit > 0 ? 0 : it->verdict->limit),
                        ink_of(it), 0);
-            cs_doc_add(document, it->frequency != NULL ? it->frequency : unrated, CS_INK_PLAIN, 0);
+            if (judged->missed) {
+                cs_doc_add(document, it->frequency != NULL ? it->frequency : unrated, CS_INK_PLAIN,
+                           0);
+            }
         }
     }
 }

@@ -71,17 +71,16 @@ static int licence_of(const struct cs_design *design)
                                                                            : CS_EDITION_ENTERPRISE;
 }
 
-/* Milestone advises Standard or Enterprise above 300 cameras (Advanced VMS 2014 administrator's
- * manual, page 17; the text WAYS_FAIRNESS has the figure, too). A recording server whose cameras
- * are not counted is assumed to have 60. */
+/* A recording server whose cameras are not counted is assumed to have 60. */
 static bool is_large(const struct cs_design *design)
 {
-    enum { EXPRESS_CAMERAS = 300, CAMERAS_EACH = 60 };
+    enum { CAMERAS_EACH = 60 };
     int cameras = 0;
     for (int i = 0; i < design->n_components; i++) {
         cameras += design->components[i].type == CS_C_RECORDING_SERVER ? CAMERAS_EACH : 0;
     }
-    return (design->xprotect.counts_cameras ? design->xprotect.cameras : cameras) > EXPRESS_CAMERAS;
+    return (design->xprotect.counts_cameras ? design->xprotect.cameras : cameras) >
+           CS_EXPRESS_CAMERAS;
 }
 
 struct cs_changes cs_least_edition(struct cs_arena *arena, const struct cs_source *source,

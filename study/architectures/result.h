@@ -7,6 +7,10 @@
 #include "reports/language/language.h"
 #include "study/assess/result.h"
 
+/* Above so many cameras, Milestone advises SQL Server Standard or Enterprise (Advanced VMS 2014
+ * administrator's manual, page 17). */
+enum { CS_EXPRESS_CAMERAS = 300 };
+
 enum cs_way_id {
 #define WAY(name, ...) CS_WAY_##name,
 #include "vocabulary/architectures.def"
@@ -128,6 +132,7 @@ struct cs_other_architecture {
         CS_OTHER_REASONS
     } reason;
     struct cs_way present; /* with its changes, priced alike */
+    bool is_installed;     /* else the prices are those of a new installation */
     bool changes_edition;  /* that price is for a lower edition than the design has */
 };
 

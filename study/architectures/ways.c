@@ -517,6 +517,7 @@ static const struct cs_other_architecture *describe(const struct finding *f,
         &(struct cs_variant){.scenario = it->evaluation->scenario, .until = CS_FIRST_FAULT});
     other->way.loss = cs_way_loss_of(f->arena, it->evaluation->scenario);
     other->present = *present;
+    other->is_installed = f->ways->result->is_installed;
     other->changes_edition = f->ways->present->built.design->sql.edition !=
                              f->ways->present->evaluation->scenario->design->sql.edition;
     other->reason = reason_for(f, &it->built.way, present);

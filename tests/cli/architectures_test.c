@@ -157,7 +157,7 @@ Test(architectures, a_large_system_gets_no_express_edition)
 Test(architectures, a_way_that_does_not_fit_has_a_reason)
 {
     expect(SERVER COMPARE "--set 'XProtect.Product=XProtect Professional+' --width 900", 0,
-           "Not compared: a cluster with shared storage, a cluster with an availability group, "
+           "Not compared: a cluster with shared storage and a cluster with an availability group, "
            "because the design lacks a requirement (CHK-XP-PRODUCT");
     expect(COMPARE
            "--forbid architecture --report r.html --report r.json --report r.svg --report r.csv",
@@ -236,7 +236,7 @@ Test(architectures, assess_changes_it_if_nothing_else_meets_a_target)
 Test(architectures, assess_names_the_risk_of_a_pair_and_guesses_no_cost)
 {
     expect(CLUSTER ASSESS "--target 'Log in=99.96%' --width 900 >o; cat o", 0,
-           "Another architecture needs fewer purchases.");
+           "Another architecture needs fewer purchases, if nothing is bought yet.");
     expect("cat o", 0, "Failover pair: After a network failure, two servers can lead at once");
 }
 

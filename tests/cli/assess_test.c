@@ -85,9 +85,9 @@ Test(assess, the_cheapest_choice_names_the_unpriced_purchases_that_help)
 Test(assess, a_narrowly_met_target_depends_on_the_assumed_rates)
 {
     expect(DESIGN ASSESS FEW "--target App=99.98% --save s.json | tr -s ' \\n' ' ' >o; grep -o "
-                             "-e 'only if the assumed failure rates' -e 'target is met: . of 10' "
+                             "-e 'other plausible failure rates' -e 'target is met in . of 10' "
                              "-e 'saved unchanged' o",
-           0, "only if the assumed failure rates\ntarget is met: 3 of 10\nsaved unchanged\n");
+           0, "other plausible failure rates\ntarget is met in 3 of 10\nsaved unchanged\n");
 }
 
 Test(assess, footage_that_is_not_recorded_is_not_destroyed)
@@ -110,7 +110,7 @@ Test(assess, each_step_has_a_figure_for_each_target_as_given)
         "(.steps[] | .figures[0], .reason))' a",
         0,
         "2\nclient/Recording\nThe design misses 1 of 2 targets. With 1 change, both targets are "
-        "met.\nLog in\n"
+        "met under the assumptions.\nLog in\n"
         "Recording (each of 3 servers)\nthe same\nChange 1 reduces the downtime from computer "
         "hardware failures.\n");
     expect("grep -c '^| Causes as designed' r.md; grep -c REC2.*misses r.md; "
@@ -256,7 +256,7 @@ Test(assess, the_changes_have_a_chance_and_an_input_to_measure)
 {
     expect(DESIGN ASSESS FEW
            "--target App=99.987% --price monitoring=100 --json | jq -r .summary.robustness | "
-           "grep -c 'the changes meet the target: [1-9] of 10 .* Find out first: the MTBF of '",
+           "grep -c 'the changes meet the target in [1-9] of 10 .* Find out first: the MTBF of '",
            0, "1\n");
 }
 

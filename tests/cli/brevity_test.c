@@ -90,15 +90,17 @@ Test(brevity, forbidden_architectures_share_a_sentence)
 {
     expect("@ init design d.json --template xprotect --nodes S >o; "
            "@ compare d.json --architectures --forbid architecture --years 20 --width 900",
-           0, "a cluster with an availability group, because that is forbidden.");
+           0, " and a cluster with an availability group, because that is forbidden.");
 }
 
 Test(brevity, a_document_on_weak_points_judges_its_only_target_once)
 {
     expect("@ init design d.json --template failover-pair --target 'Log in=5m' >o; "
            "@ weak-points d.json --single-only --report r.md >o; "
-           "grep -c 'Log in, limit 5 min' r.md; grep -c '^| Network .*Network failure' r.md",
-           0, "1\n1\n");
+           "grep -c 'Log in, limit 5 min' r.md; grep -c '^| Network .*Network failure' r.md; "
+           "@ weak-points d.json --single-only --set 'Targets=null' --target 'Log in=server 5m' "
+           "--report r.md >o; grep -c '^| Network .*No target' r.md",
+           0, "1\n1\n1\n");
 }
 
 Test(brevity, rates_of_servers_and_of_computers_name_their_parts)
@@ -106,4 +108,34 @@ Test(brevity, rates_of_servers_and_of_computers_name_their_parts)
     expect("@ init design d.json --template xprotect --nodes N1,N2 >o; "
            "@ campaign d.json --years 5 --report r.md >o; cat r.md",
            0, "| Server hardware failure (N1, N2) |");
+}
+
+#define CONTROL_ROOMS "@ init design d.json --template xprotect --rooms 2 --control-room A,B >o; "
+
+Test(brevity, workstations_that_return_together_share_a_step)
+{
+    expect(CONTROL_ROOMS
+           "@ run d.json --fault 'PowerLoss N1' --runs 1 | grep -o 'Log-in at .* again'",
+           0, "Log-in at both workstations is available again\n");
+}
+
+Test(brevity, workstations_with_about_the_same_downtime_share_a_row)
+{
+    expect(CONTROL_ROOMS "@ campaign d.json --years 200 --width 900 | grep -c '^  Log in'", 0,
+           "1\n");
+}
+
+Test(brevity, a_service_without_a_limit_shares_the_line_of_the_same_outage)
+{
+    expect("@ init design d.json --template failover-pair --target 'Log in=5m' --target "
+           "Configuration=99.9% >o; @ weak-points d.json --single-only --width 900",
+           1, "Log in, Configuration: until an operator acts");
+}
+
+Test(brevity, a_change_of_the_choice_is_not_repeated_as_an_option)
+{
+    expect("@ init design d.json --nodes SRV --target 'Log in=99.95%' >o; "
+           "@ compare d.json --architectures --years 100 --width 900 | "
+           "grep -o -e 'Monitor the services' -e 'optional elsewhere'",
+           0, "Monitor the services\noptional elsewhere\n");
 }

@@ -93,7 +93,7 @@ Test(first_reading, counts_of_other_targets_are_marked)
 Test(first_reading, an_assessment_qualifies_an_uncertain_result_below_its_headline)
 {
     expect(SERVER "@ assess d.json --years 100" WIDE " | sed -n 2p", 0,
-           "That holds only if the assumed values");
+           "With other plausible failure rates, the changes meet the target in ");
 }
 
 Test(first_reading, an_assessment_without_targets_says_that_it_tried_one_architecture)
@@ -120,4 +120,61 @@ Test(first_reading, no_server_is_named_for_the_users_of_a_split_brain)
                                                                                    "'>P2<' "
                                                                                    "r.timeline.svg",
         0, "1\n");
+}
+
+Test(first_reading, advice_has_the_same_cost_on_every_screen)
+{
+    expect(SERVER "for costs in '{}' '{\"standby\":\"EUR 700\"}'; do "
+                  "{ @ check d.json --set \"Costs=$costs\"" WIDE "; "
+                  "@ weak-points d.json --single-only --set \"Costs=$costs\"" WIDE "; "
+                  "@ run d.json --fault 'PowerLoss REC1' --set \"Costs=$costs\"" WIDE
+                  "; } | grep 'Add a shared failover' | grep -oE '(1 purchase|EUR 700)\\)'; done",
+           0, "1 purchase)\n1 purchase)\n1 purchase)\nEUR 700)\nEUR 700)\nEUR 700)\n");
+}
+
+Test(first_reading, a_faulty_update_of_replicas_is_not_taken_for_a_stopped_instance)
+{
+    expect(INIT("--template sql --sql availability-group") "@ weak-points d.json --single-only" WIDE
+                                                           " | grep -o -e 'failover limit' -e "
+                                                           "'does not restart it' -e "
+                                                           "'Alert when SQL' -e 'Test that AG1 "
+                                                           "starts' | tr '\\n' ';' | sed 's/^/:/'",
+           0, ":Test that AG1 starts;");
+}
+
+Test(first_reading, a_narrow_miss_is_not_rounded_to_its_target)
+{
+    expect(INIT("--template sql --sql availability-group --nodes ERP1,ERP2 --target 'SQL "
+                "Server=99.99%'") "{ @ campaign d.json --years 1000" WIDE
+                                  "; @ assess d.json --years 1000" WIDE "; } | "
+                                  "grep -o -e 'Availability: [0-9.]*' -e '([0-9a-z ]* a year)'",
+           0, "Availability: 99.989\n(52 min 34 s a year)\n");
+}
+
+Test(first_reading, an_assessment_that_meets_its_targets_names_what_remains)
+{
+    expect(
+        SERVER
+        "@ assess d.json --years 100 --report r.md >o; grep -c 'met under the assumptions' r.md; "
+        "grep -A2 '^#* Remaining risks' r.md | grep -o 'causes for [a-z-]*' | sort",
+        0, "1\ncauses for log-in\ncauses for recording\n");
+}
+
+Test(first_reading, no_option_or_step_looks_useless_without_its_subject)
+{
+    expect(INIT("--template failover-pair --recording-servers 3 --target 'Log in=10m' --target "
+                "'Configuration=data loss 1h'") "@ assess d.json --years 20 --forbid architecture "
+                                                "--report r.md >o; "
+                                                "grep -c 'No notable effect[.]' r.md; grep -o "
+                                                "'lose too much data[^.]*' r.md",
+           0, "0\nlose too much data of Configuration: 1 instead of 2\n");
+}
+
+Test(first_reading, architectures_have_one_figure_for_a_server_failure)
+{
+    expect(INIT("--nodes S") "for target in 99% 'server 5m'; do @ compare d.json --architectures "
+                             "--years 20 "
+                             "--target \"Log in=$target\" --report r.md >o; grep -c '90th "
+                             "percentile' r.md; done; true",
+           0, "1\n0\n");
 }

@@ -57,9 +57,9 @@ Test(pair_design, check_speaks_of_the_pair)
         {ON("", "check --details --set Computers[N1].Edition=Standard --set "
                 "Computers[N2].Edition=Datacenter"),
          "CHK-PAIR-HEARTBEAT", "CHK-SERVER"},
-        {ON("--hosts 1", "check"), "Remedy: node-place", NULL},
+        {ON("--hosts 1", "check --details"), "Remedy: node-place", NULL},
         {ON("--sql outside", "check"), "Run SQL Server on the pair", NULL},
-        {ON("--nodes A,B --name X", "check --set XProtect.ServiceAddress=http://A/"),
+        {ON("--nodes A,B --name X", "check --details --set XProtect.ServiceAddress=http://A/"),
          "Remedy: pair-address", NULL},
     };
     EXPECT(rows, 0);

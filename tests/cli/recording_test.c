@@ -147,7 +147,7 @@ Test(recording, weak_points_judges_lost_video)
 {
 #define JUDGED "&& @ weak-points d.json --width 400" SERVER_LIMIT
     expect(INIT JUDGED, 1, "can lose footage until somebody intervenes");
-    expect(INIT "--standby-pool 1 " JUDGED, 1, "of footage, not only 1 min");
+    expect(INIT "--standby-pool 1 " JUDGED, 1, "of footage, and the limit is 1 min");
     expect(INIT "--hot-standbys 1 " JUDGED, 0, "of footage after a server failure.");
     expect(INIT "--standby-pool 1 --edge-storage 2m " JUDGED, 0,
            "loses no footage after a server failure.");

@@ -198,7 +198,7 @@ Test(remedies, harmful_settings_come_first_in_check_and_are_returned_to_their_de
 {
 #define FLAWS "--set '" MANAGER "RestartDelay=120000' --set Cluster.HangRecoveryAction=0 "
     expect(WITH INIT ">o; @ check d.json " FLAWS "--json | jq -r '.findings[:3][].id'; "
-                     "@ check d.json " FLAWS "| grep -c 'default:RestartDelay'; " LIST FLAWS
+                     "@ check d.json " FLAWS "| grep -c 'Set RestartDelay'; " LIST FLAWS
                      ">l.json; sets default:RestartDelay | xargs -r0 @ check d.json " FLAWS
                      "--json | " FINDINGS,
            "default:RestartDelay\ndefault:HangRecoveryAction\nmirror\n1\nCHK-POLICY-HANG\n");

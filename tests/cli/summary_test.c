@@ -153,7 +153,7 @@ Test(summary, leads_with_a_target_that_most_runs_miss)
 
 Test(summary, does_not_know_all_that_a_change_saves_of_an_ongoing_outage)
 {
-    expect_of(0, " or more for recording on REC2).",
+    expect_of(0, " or more for recording on REC2; 1 purchase).",
               VMS("--recording-servers 3") "--fault 'PowerLoss REC2'");
 }
 

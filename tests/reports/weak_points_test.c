@@ -207,7 +207,7 @@ Test(weak_report, the_first_screen_has_the_worst_of_each_list_and_what_to_change
         "Log in: 2 min 3 s",
         "7  N6 loses power, then N39",
         "8  N7 loses power",
-        "Recommended for no. 1, 3: Add a controller.",
+        "Recommended for no. 1, 3: Add a controller (no purchase).",
         "It makes 2 of 40 single failures worse.",
         "40 failures, 1,600 pairs",
         "Failure rates: assumed",
@@ -246,9 +246,9 @@ Test(weak_report, two_changes_are_for_single_failures_and_one_is_for_the_worst_p
         findings[i].advice = &lists[i];
     }
     cr_expect_eq(count_of(screen(), "Recommended"), 3);
-    has(screen(), "for no. 1: N0.");
-    has(screen(), "for no. 2: N1.");
-    has(screen(), "for no. 7: N6.");
+    has(screen(), "for no. 1: N0 (no purchase).");
+    has(screen(), "for no. 2: N1 (no purchase).");
+    has(screen(), "for no. 7: N6 (no purchase).");
     has(file("a.md"), "It costs money. It makes 2 of 40 single failures worse.");
 }
 
@@ -266,7 +266,7 @@ Test(weak_report, a_flaw_comes_first_and_nothing_is_bought_for_a_negligible_row)
     findings[5].advice = &lists[0];
     findings[SINGLES].advice = &lists[1];
     has(screen(), "Free to correct, for no. 6: Undo it (FailoverThreshold).");
-    has(screen(), "for no. 7: Buy a node, for EUR 9.");
+    has(screen(), "for no. 7: Buy a node (EUR 9).");
     has(file("a.json"), "\"shown\":[6,1,2,3");
     findings[SINGLES].per_year = 0.001;
     findings[SINGLES].downtime_per_year = (double)CS_SECOND;

@@ -209,7 +209,13 @@ void cs_tell_way_failures(struct cs_document *document, const struct cs_architec
     static const enum cs_way_aspect aspects[] = {CS_ASPECT_SERVER, CS_ASPECT_DATA, CS_ASPECT_POINTS,
                                                  CS_ASPECT_VENDOR};
     cs_doc_section(document, "failures", CS_T_WEAK_SINGLES);
-    tell_table(document, all, aspects, CS_LEN(aspects));
+    bool is_judged = false; /* then the table of targets has the outage after a server failure */
+    for (const struct cs_goal *it = all->goals; it < all->goals + all->n_goals; it++) {
+        is_judged |= it->kind == CS_GOAL_OUTAGE && it->given == CS_AFTER_NODE &&
+                     cs_is_same_service_family(all->subjects[it->subject].id,
+                                               all->choice->service->subject);
+    }
+    tell_table(document, all, aspects + is_judged, CS_LEN(aspects) - is_judged);
     if (all->n_goals > 0) {
         tell_targets(document, all);
     }

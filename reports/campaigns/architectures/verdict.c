@@ -234,19 +234,20 @@ static const char *say_misfits(const struct cs_document *words, const struct cs_
 {
     const char *text = NULL;
     for (size_t i = 0; i < all->n_misfits; i++) {
-        const char *names = NULL, *reason = all->misfits[i].misfit;
+        const char *names[CS_WAYS], *reason = all->misfits[i].misfit;
+        size_t count = 0;
         bool is_said = false;
         for (size_t k = 0; k < all->n_misfits; k++) {
             if (strcmp(all->misfits[k].misfit, reason) == 0) {
                 is_said |= k < i;
-                names = cs_join(words, names, ", ",
-                                cs_doc_fixed(words, all->misfits[k].type->name));
+                names[count++] = cs_doc_fixed(words, all->misfits[k].type->name);
             }
         }
         if (!is_said) {
-            text = cs_join(
-                words, text, " ",
-                CS_SAID(words, CS_T_WAYS_NOT_COMPARED, {"name", names}, {"reason", reason}));
+            text = cs_join(words, text, " ",
+                           CS_SAID(words, CS_T_WAYS_NOT_COMPARED,
+                                   {"name", cs_say_series(words, names, count, CS_T_ASSESS_AND)},
+                                   {"reason", reason}));
         }
     }
     return text;
@@ -332,7 +333,9 @@ static const char *say_reserve(const struct cs_document *words, const struct cs_
 {
     const struct cs_upgrade *setting = all->choice->reserve;
     if (setting != NULL) {
-        return CS_SAID(words, CS_T_WAYS_RESERVE, {"text", setting->title},
+        const bool is_narrow = all->has_deciding_goal && all->choice->chances.all < 0.5;
+        return CS_SAID(words, is_narrow ? CS_T_WAYS_RESERVE_NEEDED : CS_T_WAYS_RESERVE,
+                       {"text", setting->title},
                        {"list", cs_say_roughly(words->arena, all->choice->reserve_us)});
     }
     const char *list = NULL, *saving = NULL, *names = NULL;
@@ -349,10 +352,15 @@ static const char *say_reserve(const struct cs_document *words, const struct cs_
         saving = own;
         names = cs_join(words, names, ", ", cs_doc_fixed(words, way->type->title));
     }
-    return saving == NULL
-               ? NULL
-               : CS_SAID(words, CS_T_WAYS_RESERVE, {"text", setting->title},
-                         {"list", cs_join(words, list, ", ", cs_say_with(words, saving, names))});
+    if (saving == NULL) {
+        return NULL;
+    }
+    const size_t changes = all->choice->n_improvements;
+    const bool is_said = changes > 0 &&
+                         strcmp(all->choice->improvements[changes - 1].id, setting->id) == 0;
+    return CS_SAID(words, is_said ? CS_T_WAYS_RESERVE_SAID : CS_T_WAYS_RESERVE,
+                   {"text", setting->title}, {"count", cs_doc_number(words, changes)},
+                   {"list", cs_join(words, list, ", ", cs_say_with(words, saving, names))});
 }
 
 void cs_say_way_notes(const struct cs_document *words,
@@ -370,6 +378,7 @@ void cs_say_way_notes(const struct cs_document *words,
                 all->choice->service->planned_outages > 0 ? CS_T_WAYS_LEGEND_PLANNED
                                                           : CS_T_WAYS_LEGEND,
                 {"name", cs_service_label(words, all->choice->service->subject)}),
-        cs_doc_fixed(words, all->is_installed ? CS_T_WAYS_BEYOND_PRESENT : CS_T_WAYS_BEYOND_SERVER),
+        CS_SAID(words, all->is_installed ? CS_T_WAYS_BEYOND_PRESENT : CS_T_WAYS_BEYOND_SERVER,
+                {"count", cs_doc_number(words, CS_EXPRESS_CAMERAS)}),
         cs_doc_fixed(words, CS_T_WAYS_BASIS));
 }

@@ -119,7 +119,7 @@ void cs_tell_campaign_summary(struct cs_document *document,
     cs_tell_optional(document, CS_INK_PLAIN, summary->statistics);
     if (advice != NULL && advice->count > 0) {
         tell_advice(document, summary, advice);
-    } else if (document->is_screen && summary->n_missed > 0) {
+    } else if (document->is_screen && (summary->n_missed > 0 || summary->n_targets == 0)) {
         cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_FRONT_ASK_ASSESS));
     }
     cs_doc_text(document, CS_INK_FAINT, summary->basis);

@@ -38,6 +38,10 @@ void cs_short_list_add(const struct cs_document *words, struct cs_short_list *li
                        const char *item);
 const char *cs_short_list_text(const struct cs_document *words, const struct cs_short_list *list);
 
+/* "a", "a and b", "a, b and c" with `last` CS_T_ASSESS_AND; NULL without items. */
+const char *cs_say_series(const struct cs_document *words, const char *const *items, size_t count,
+                          enum cs_fixed_text last);
+
 /* "2,000", "0.5" */
 const char *cs_say_simulated_years(struct cs_arena *arena, double years);
 
@@ -76,8 +80,9 @@ const char *cs_say_basis(const struct cs_document *words, const struct cs_sizing
 
 enum cs_service_class cs_sizing_importance_of(const struct cs_sizing_service *service);
 
-/* Whether more servers provide this kind of service than get a row each. */
-bool cs_has_many_servers(const struct cs_sizing *sizing, const struct cs_sizing_service *service);
+/* Whether the worst class of the service's machines stands for all: they are many, or their
+ * downtimes differ by at most 5 minutes or a twentieth (both assumed). */
+bool cs_shows_worst_only(const struct cs_sizing *sizing, const struct cs_sizing_service *service);
 
 /* "Recording on REC7 (worst of 40)"; if the worst is a pool, "Recording (worst of 40)". `text` has
  * the words in parentheses. */

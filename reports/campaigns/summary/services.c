@@ -18,13 +18,23 @@ enum cs_service_class cs_sizing_importance_of(const struct cs_sizing_service *se
     return cs_service_class_of(cs_service_id(service));
 }
 
-bool cs_has_many_servers(const struct cs_sizing *sizing, const struct cs_sizing_service *service)
+bool cs_shows_worst_only(const struct cs_sizing *sizing, const struct cs_sizing_service *service)
 {
+    const double share = 0.05, span = 5.0 * (double)CS_MINUTE;
+    double least = HUGE_VAL, most = 0;
     size_t count = 0;
-    for (size_t i = 0; i < sizing->n_services; i++) {
-        count += cs_is_of_kind(service, &sizing->services[i]);
+    bool is_named = sizing->is_asked;
+    for (const struct cs_sizing_service *it = sizing->services;
+         it < sizing->services + sizing->n_services; it++) {
+        if (cs_is_of_kind(service, it)) {
+            count++;
+            least = fmin(least, it->downtime_us.value);
+            most = fmax(most, it->downtime_us.value);
+            is_named |= it->is_singled_out || it->n_members == 0;
+        }
     }
-    return count > FEW_SERVERS;
+    return count > FEW_SERVERS ||
+           (count > 1 && !is_named && most - least <= fmax(share * most, span));
 }
 
 const char *cs_say_one_of(const struct cs_document *words, enum cs_fixed_text text,
@@ -149,7 +159,7 @@ static struct cs_service_rows group(const struct cs_document *words, const struc
     size_t *machines = CS_NEW_ARRAY(words->arena, size_t, all->count + 1);
     for (size_t i = 0; i < all->count; i++) {
         const struct cs_service_row *one = &all->list[i];
-        bool many = cs_has_many_servers(sizing, one->services[0]);
+        bool many = cs_shows_worst_only(sizing, one->services[0]);
         size_t at = 0;
         while (at < rows.count && !shares_row(&rows.list[at], one, many)) {
             at++;
@@ -157,6 +167,9 @@ static struct cs_service_rows group(const struct cs_document *words, const struc
         struct cs_service_row *row = &rows.list[at];
         if (at == rows.count) {
             rows.list[rows.count++] = *one;
+        } else if (is_important(one) && weight_of(one) > weight_of(row)) {
+            /* The class with a missed limit is sorted first, but need not be the worst. */
+            memcpy(row->services, one->services, sizeof row->services);
         }
         const char *names = cs_join(words, row->name, ", ",
                                     cs_service_label(words, one->services[0]->subject));
@@ -348,7 +361,7 @@ struct cs_service_rows cs_campaign_services(const struct cs_document *words,
         const struct cs_sizing_service *service = &sizing->services[i];
         /* the worst of many servers stands for them, whichever the verdict is about */
         bool is_headline = (service == headline || i == sizing->headline) &&
-                           !cs_has_many_servers(sizing, service);
+                           !cs_shows_worst_only(sizing, service);
         const struct cs_service_row row = {.services = {service, service},
                                            .is_headline = is_headline};
         add_if_wanted(&all, &row, sizing->services[0].kind);

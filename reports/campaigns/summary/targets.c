@@ -91,7 +91,7 @@ static void group(const struct cs_document *words, const struct cs_sizing *sizin
     size_t count = 0;
     size_t *machines = CS_NEW_ARRAY(words->arena, size_t, rows->count + 1);
     for (size_t i = 0; i < rows->count; i++) {
-        size_t at = cs_has_many_servers(sizing, owner_of(&rows->list[i])) ? 0 : count;
+        size_t at = cs_shows_worst_only(sizing, owner_of(&rows->list[i])) ? 0 : count;
         while (at < count && !is_alike(&rows->list[at], &rows->list[i])) {
             at++;
         }

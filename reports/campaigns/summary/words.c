@@ -1,5 +1,6 @@
 /* The names, figures and sentences that all summaries have in common. */
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "reports/campaigns/summary/parts.h"
@@ -7,6 +8,17 @@
 #include "reports/language/tasks.h"
 
 enum { NAMED = 3 }; /* items of a short list */
+
+const char *cs_say_series(const struct cs_document *words, const char *const *items, size_t count,
+                          enum cs_fixed_text last)
+{
+    const char *text = NULL;
+    for (size_t i = 0; i < count; i++) {
+        text = i > 0 && i + 1 == count ? CS_SAID(words, last, {"first", text}, {"last", items[i]})
+                                       : cs_join(words, text, ", ", items[i]);
+    }
+    return text;
+}
 
 /* ---- Services ---- */
 
@@ -31,7 +43,12 @@ const char *cs_service_availability(const struct cs_document *words,
                                     const struct cs_sizing_service *service)
 {
     struct cs_arena *arena = words->arena;
-    return service->seen > 0 ? cs_say_share(arena, service->availability.value)
+    const double value = service->availability.value, target = service->target.availability;
+    if (service->seen > 0 && value < target &&
+        strtod(cs_say_share(arena, value), NULL) >= strtod(cs_say_target(arena, target), NULL)) {
+        return cs_say_share_below(arena, value); /* a miss must not be rounded up to its target */
+    }
+    return service->seen > 0 ? cs_say_share(arena, value)
            : service->downtime_us.known
                ? CS_SAID(words, CS_T_SIZE_AT_LEAST,
                          {"share", cs_say_share_below(arena, service->availability.low)})

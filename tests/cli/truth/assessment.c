@@ -191,12 +191,15 @@ static void check_verdict(struct evidence *evidence)
                       : count_results(evidence, 1, "undecided") > 0              ? "undecided"
                       : has_steps                                                ? "reachable"
                                                                                  : "met";
+    const bool is_sure = cJSON_GetNumberValue(member(member(evidence->json, "after"), "chance")) >=
+                         0.95;
     const struct {
         const char *words;
         bool is_due;
     } claims[] = {{" misses ", count_results(evidence, 0, "missed") > 0},
                   {" meets ", is(due, "met")},
-                  {" met.", is(due, "reachable")},
+                  {" met.", is(due, "reachable") && is_sure},
+                  {" met under the assumptions.", is(due, "reachable") && !is_sure},
                   {" error", number_in(member(evidence->json, "before"), "errors") > 0}};
     require(evidence, is(verdict, due), "verdict: %s, but the results make it %s", verdict, due);
     require(evidence,

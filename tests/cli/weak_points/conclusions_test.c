@@ -71,7 +71,7 @@ Test(weak_conclusions, each_target_has_a_verdict_for_each_type_of_failure)
 Test(weak_conclusions, a_limit_for_a_failure_that_the_design_lacks_is_not_met)
 {
     expect(DESIGN QUICK " --target 'App=room 1s' --json | jq -r '.summary | .verdict, .targets'", 0,
-           "no targets\nTargets: none were checked");
+           "no targets\nTargets that this analysis does not check: ");
     expect(QUICK " --target 'App=room 1s'", 0, "outage of App after a room failure, which this");
 }
 
