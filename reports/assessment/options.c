@@ -119,7 +119,11 @@ static void add_table(const struct cs_assessment_layout *layout)
         }
     }
     for (size_t i = 0; i < n_useless; i++) {
-        add_option(document, useless[i], say_no_effect(summary));
+        /* A virtual machine does remove a cause, and its drawback names the one that it adds. */
+        const bool is_cancelled = strcmp(useless[i]->id, "virtual-machine") == 0;
+        add_option(document, useless[i],
+                   cs_join(document, say_no_effect(summary), " ",
+                           is_cancelled ? useless[i]->drawback : NULL));
     }
     if (!cs_doc_drop_if_empty(document) && has_estimates) {
         cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_ASSESS_OPTIONS_ARE));

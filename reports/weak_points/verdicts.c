@@ -43,6 +43,9 @@ const char *cs_weak_verdict(const struct cs_weak_words *words,
                                     : verdict->result == CS_TARGET_MET  ? CS_T_WEAK_IS_MET
                                     : verdict->limit > 0                ? CS_T_WEAK_IS_UNTESTED
                                                                         : CS_T_WEAK_IS_NOT_JUDGED;
+    if (verdict->result == CS_TARGET_MET && verdict->takes_control_room) {
+        outage = CS_WEAK_SAY(words, CS_T_WEAK_ELSEWHERE, {"outage", outage});
+    }
     return CS_WEAK_SAY(words, text, {"outage", outage},
                        {"count", cs_say_whole(words->arena, verdict->dark_servers)});
 }

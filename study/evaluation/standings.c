@@ -7,6 +7,7 @@
 #include "campaign/measure.h"
 #include "campaign/verdicts.h"
 #include "models/design/protection.h"
+#include "models/design/workstations.h"
 #include "reports/language/outcome/story.h"
 #include "study/evaluation/failures/screen.h"
 #include "study/evaluation/failures/table.h"
@@ -51,6 +52,7 @@ struct mark {
     size_t count;                 /* of the failures that it stands for */
     double per_year;              /* misses by all of them; 0: they have no rate */
     bool is_always_out;
+    bool takes_control_room;
     bool is_vacuous; /* the design leaves out the part by which it would do harm */
     const struct cs_weak_failure *failure; /* in the table, like `source`; NULL */
     const struct cs_weak_outage *source;
@@ -92,6 +94,7 @@ static void add_mark(struct cs_single_standing *standing, const struct mark *mar
             .type = mark->type,
             .n_failures = standing->n_failures,
             .is_always_out = mark->is_always_out,
+            .takes_control_room = mark->takes_control_room,
             .failure = mark->failure,
             .outage = mark->source,
             .worst = mark->outage.longest > 0 ? mark->title : NULL,
@@ -260,6 +263,10 @@ static size_t mark_outages(const struct cs_weak_search *search, const struct cs_
                                                     .recovery = CS_RECOVERY_NONE},
                                          .count = failure->stands_for,
                                          .is_always_out = true};
+        }
+        for (size_t s = 0; failure->lost_domain != CS_NONE && s < subject->n_services; s++) {
+            marks[count].takes_control_room |= cs_has_other_control_room(
+                search->scenario->design, subject->services[s], failure->lost_domain);
         }
         marks[count].is_vacuous = marks[count].type == CS_AFTER_NETWORK &&
                                   marks[count].outage.longest == 0 &&

@@ -178,3 +178,31 @@ Test(first_reading, architectures_have_one_figure_for_a_server_failure)
                              "percentile' r.md; done; true",
            0, "1\n0\n");
 }
+
+Test(first_reading, a_limit_is_met_in_the_control_room_that_survives)
+{
+    expect(INIT("--template xprotect --rooms 2 --control-room A,B --target 'Log in=room 10m' "
+                "--target 'Log in=server 10m'") "@ weak-points d.json --single-only" WIDE
+                                                " | grep 'Met.* surviving control room' | awk '{ "
+                                                "printf \"<%s>\", $1 }' | sed 's/.*/(&)/'",
+           0, "(<Room>)");
+}
+
+Test(first_reading, a_virtual_machine_without_a_gain_has_its_reason)
+{
+    expect(
+        INIT("--nodes S --target 'Log in=99.95%'") "@ assess d.json --years 100 --report r.md >o; "
+                                                   "grep 'as a virtual machine.*No notable effect' "
+                                                   "r.md",
+        0, "can cancel the gain");
+}
+
+Test(first_reading, the_choice_for_a_plan_says_that_nothing_is_owned)
+{
+    expect(INIT("--nodes S --target 'Log in=server 10m'") "for owned in false true; do @ compare "
+                                                          "d.json --architectures --years 20 "
+                                                          "--set Assessment.Owned=$owned" WIDE
+                                                          " | grep -c '^Choose .*, if nothing is "
+                                                          "bought yet'; done; true",
+           0, "1\n0\n");
+}

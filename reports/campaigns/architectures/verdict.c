@@ -37,8 +37,10 @@ const char *cs_say_way_headline(const struct cs_document *words, const struct cs
 {
     const enum cs_fixed_text keep = all->choice->n_improvements > 0 ? CS_T_WAYS_KEEP_CHANGED
                                                                     : CS_T_WAYS_KEEP;
-    const char *text = CS_SAID(words, all->choice->is_present ? keep : CS_T_WAYS_CHOOSE,
-                               {"name", cs_say_way(words, all->choice)});
+    const char *text = CS_SAID(
+        words, all->choice->is_present ? keep : CS_T_WAYS_CHOOSE,
+        {"name", cs_say_way(words, all->choice)},
+        {"condition", all->is_installed ? "" : cs_doc_fixed(words, CS_T_WAYS_IF_NEW)});
     return all->choice->chance >= CS_CLEAR_CHOICE
                ? text
                : cs_join(words, text, " ", cs_doc_fixed(words, CS_T_WAYS_IS_CLOSE));
