@@ -649,6 +649,7 @@ static void add_processes(const struct finish *f)
         bool is_own = source != hazard->every.source &&
                       (hazard->kind == CS_NONE || source != cs_hazard_kinds[hazard->kind].source);
         const struct cs_between range = cs_hazard_between(hazard, false);
+        const int kind = cs_hazard_kind(hazard);
         f->sizing->processes[f->sizing->n_processes++] = (struct cs_sizing_process){
             .evidence = range.basis == CS_RANGE_DEFAULT ? cs_hazard_range_of(hazard->kind).evidence
                                                         : NULL,
@@ -657,6 +658,9 @@ static void add_processes(const struct finish *f)
             .name = hazard->name,
             .title = cs_hazard_title(f->arena, hazard),
             .kind_title = cs_hazard_kind_title(hazard),
+            .general_title = cs_hazard_general_title(f->arena, design, hazard),
+            .family = kind == CS_NONE ? hazard->name
+                                      : cs_hazard_kinds[cs_hazard_kinds[kind].general].title,
             .target = hazard->target,
             .what = hazard->n_strikes > 0 ? cs_verbs[hazard->steps[0].verb].name : "",
             .every = hazard->never ? "never" : dist_text(f->arena, &hazard->every.dist),

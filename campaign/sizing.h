@@ -196,6 +196,8 @@ struct cs_sizing_process {
     const char *name;                /* the identifier, "ServerHardware of Cluster1" */
     const char *title;               /* for people, "server hardware failure (Cluster1)" */
     const char *kind_title;          /* without what it strikes, "server hardware failure" */
+    const char *general_title;       /* the same in every architecture: cs_hazard_general_title */
+    const char *family;              /* the title of its kind's general kind, or else `name` */
     const char *target;              /* what it strikes, "Cluster1"; NULL: there is only one */
     const char *what;                /* "PowerLoss of Cluster1" */
     const char *every;               /* a distribution as designs spell it; "never" */

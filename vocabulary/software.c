@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "vocabulary/parts.h"
 
 const struct cs_type cs_types[CS_TYPES] = {
@@ -73,4 +74,19 @@ enum cs_service_class cs_service_class_of(const char *subject)
 {
     enum cs_client_id type = cs_client_of(subject);
     return type == CS_CLIENT_TYPES ? CS_SERVICE_OTHER : cs_client_types[type].rank;
+}
+
+const char *cs_without_vendor(struct cs_arena *arena, const char *text)
+{
+    static const char vendor[] = "Milestone XProtect ";
+    if (text == NULL || strstr(text, vendor) == NULL) {
+        return text;
+    }
+    struct cs_text out = {0};
+    for (const char *at = strstr(text, vendor); at != NULL; at = strstr(text, vendor)) {
+        cs_text_add(&out, text, (size_t)(at - text));
+        text = at + strlen(vendor);
+    }
+    cs_text_puts(&out, text);
+    return cs_text_keep(arena, &out);
 }

@@ -109,4 +109,9 @@ enum cs_client_id cs_client_of(const char *subject);
 /* The class of the service or role with this subject. */
 enum cs_service_class cs_service_class_of(const char *subject);
 
+/* The text with "Management Server" for "Milestone XProtect Management Server", and so for each
+ * service. Returns `text`, which may be NULL, or a copy in the arena. */
+struct cs_arena;
+const char *cs_without_vendor(struct cs_arena *arena, const char *text);
+
 #endif

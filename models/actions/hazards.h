@@ -128,6 +128,11 @@ const char *cs_hazard_title(struct cs_arena *arena, const struct cs_hazard *haza
 /* The same without what it strikes, "server hardware failure". */
 const char *cs_hazard_kind_title(const struct cs_hazard *hazard);
 
+/* The title that it shares with its counterparts in other architectures: that of its general kind,
+ * with the service that it strikes, wherever that runs. */
+const char *cs_hazard_general_title(struct cs_arena *arena, const struct cs_design *design,
+                                    const struct cs_hazard *hazard);
+
 /* ---- hazards_infrastructure.c ---- */
 
 /* Whether the node or computer that the action names is a virtual machine on a described host. */

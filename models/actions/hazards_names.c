@@ -108,3 +108,15 @@ const char *cs_hazard_kind_title(const struct cs_hazard *hazard)
     int kind = cs_hazard_kind(hazard);
     return kind == CS_NONE ? hazard->name : cs_hazard_kinds[kind].title;
 }
+
+const char *cs_hazard_general_title(struct cs_arena *arena, const struct cs_design *design,
+                                    const struct cs_hazard *hazard)
+{
+    const char *service = cs_hazard_service(design, hazard);
+    if (hazard->kind == CS_NONE || hazard->target == NULL) {
+        return cs_hazard_title(arena, hazard);
+    }
+    return cs_arena_printf(arena, "%s (%s)",
+                           cs_hazard_kinds[cs_hazard_general_kind(design, hazard)].title,
+                           service != NULL ? service : hazard->target);
+}

@@ -64,6 +64,9 @@ struct cs_alternative cs_other_architecture_row(const struct cs_assessment_summa
         cs_say_met(summary, other->way.standings),
         CS_SAID(words,
                 other->changes_edition ? CS_T_WAYS_OTHER_AGAINST_EDITION : CS_T_WAYS_OTHER_AGAINST,
+                {"design",
+                 cs_doc_fixed(words, summary->assessment->n_steps > 0 ? CS_T_WAYS_OWN_CHANGED
+                                                                      : CS_T_WAYS_OWN_DESIGN)},
                 {"edition", other->present.edition}, {"price", say_total(words, &other->way.price)},
                 {"other", say_total(words, &other->present.price)})};
 }

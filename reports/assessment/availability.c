@@ -144,6 +144,15 @@ static void add_causes(const struct cs_assessment_layout *layout, size_t subject
     }
 }
 
+static bool has_video(const struct cs_sizing *sizing)
+{
+    bool has = false;
+    for (size_t i = 0; i < sizing->n_services; i++) {
+        has = has || cs_service_class_of(sizing->services[i].subject) == CS_SERVICE_VIDEO;
+    }
+    return has;
+}
+
 void cs_assessment_add_availability(const struct cs_assessment_layout *layout)
 {
     struct cs_document *document = layout->document;
@@ -152,6 +161,9 @@ void cs_assessment_add_availability(const struct cs_assessment_layout *layout)
     cs_summary_section(document, "availability", cs_doc_fixed(document, CS_T_ASSESS_AVAILABILITY),
                        cs_say_unit(document, &summary->assessment->before.sizing, 1));
     add_services(layout);
+    if (has_video(summary->assessment->before.sizing)) {
+        cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_ASSESS_VIDEO_IS));
+    }
     for (size_t s = 0; s < summary->assessment->n_subjects; s++) {
         if (summary->subjects[s].causes[CS_BEFORE].count == 0) {
             continue;

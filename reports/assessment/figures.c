@@ -26,7 +26,7 @@ const char *cs_say_price(const struct cs_document *words, const struct cs_price 
                              {"count", cs_doc_number(words, (size_t)price->unpriced)});
     }
     return price->purchases == 0
-               ? cs_doc_fixed(words, CS_T_ASSESS_SETTING)
+               ? cs_doc_fixed(words, CS_T_ADVICE_NO_PURCHASE)
                : cs_say_counted(words, (size_t)price->purchases, CS_T_ASSESS_PURCHASES);
 }
 

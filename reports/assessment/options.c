@@ -60,15 +60,27 @@ static const char *say_effect(const struct cs_assessment_summary *summary,
                    cs_say_single_gains(summary, assessment->before.combination, alone, true));
 }
 
-static const char *say_no_effect(const struct cs_assessment_summary *summary)
+static bool is_remedy(const struct cs_upgrade *upgrade, const char *id)
 {
-    const size_t count = summary->assessment->n_subjects;
-    const char *list = NULL;
-    for (size_t s = 0; s < count; s++) {
-        list = cs_join(summary->words, list, s + 1 < count ? ", " : " and ",
-                       summary->subjects[s].in_text);
+    return strcspn(upgrade->id, ":") == strlen(id) && strncmp(upgrade->id, id, strlen(id)) == 0;
+}
+
+static const char *say_no_effect(const struct cs_assessment_summary *summary,
+                                 const struct cs_upgrade *upgrade)
+{
+    const struct cs_document *words = summary->words;
+    const struct cs_assessment *assessment = summary->assessment;
+    const char **names = CS_NEW_ARRAY(words->arena, const char *, assessment->n_subjects + 1);
+    for (size_t s = 0; s < assessment->n_subjects; s++) {
+        names[s] = summary->subjects[s].in_text;
     }
-    return CS_SAID(summary->words, CS_T_ASSESS_NO_EFFECT, {"list", list});
+    if (!cs_assesses_recording(assessment) && is_remedy(upgrade, "standby")) {
+        return cs_doc_fixed(words, CS_T_ASSESS_FOR_RECORDING);
+    }
+    const char *list = cs_say_series(words, names, assessment->n_subjects, CS_T_ASSESS_OR);
+    /* A virtual machine does remove a cause, and its drawback names the one that it adds. */
+    return cs_join(words, CS_SAID(words, CS_T_ASSESS_NO_EFFECT, {"list", list}), " ",
+                   is_remedy(upgrade, "virtual-machine") ? upgrade->drawback : NULL);
 }
 
 static void add_option(struct cs_document *document, const struct cs_upgrade *upgrade,
@@ -119,11 +131,7 @@ static void add_table(const struct cs_assessment_layout *layout)
         }
     }
     for (size_t i = 0; i < n_useless; i++) {
-        /* A virtual machine does remove a cause, and its drawback names the one that it adds. */
-        const bool is_cancelled = strcmp(useless[i]->id, "virtual-machine") == 0;
-        add_option(document, useless[i],
-                   cs_join(document, say_no_effect(summary), " ",
-                           is_cancelled ? useless[i]->drawback : NULL));
+        add_option(document, useless[i], say_no_effect(summary, useless[i]));
     }
     if (!cs_doc_drop_if_empty(document) && has_estimates) {
         cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_ASSESS_OPTIONS_ARE));

@@ -96,6 +96,8 @@ void cs_assessment_add_overview(const struct cs_assessment_layout *layout)
     cs_doc_section(document, "risks", CS_T_ASSESS_RISKS);
     cs_tell_optional(document, CS_INK_PLAIN,
                      needs_causes || !document->is_screen ? summary->remaining : NULL);
+    cs_tell_optional(document, CS_INK_PLAIN,
+                     document->is_screen ? NULL : cs_say_recording_risk(layout));
     cs_tell_optional(document, CS_INK_PLAIN, summary->operators);
     cs_tell_optional(document, CS_INK_PLAIN,
                      cs_is_met_uncertainly(summary->assessment) ? NULL : summary->robustness);

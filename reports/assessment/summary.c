@@ -94,9 +94,8 @@ static const char *say_causes(const struct cs_assessment_summary *summary, size_
         list = cs_join(words, list, "; ",
                        cs_join(words, causes->list[i].title, ", ", causes->list[i].spans[0]));
     }
-    bool has_steps = summary->assessment->n_steps > 0;
     return list == NULL ? NULL
-                        : CS_SAID(words, has_steps ? CS_T_ASSESS_REMAINS : CS_T_ASSESS_CAUSES_ARE,
+                        : CS_SAID(words, CS_T_ASSESS_REMAINS,
                                   {"name", summary->subjects[subject].in_text}, {"causes", list});
 }
 

@@ -113,7 +113,7 @@ const char *cs_say_downtime(const struct cs_document *words, const struct cs_est
  * the summary's `robustness`. */
 bool cs_is_met_uncertainly(const struct cs_assessment *assessment);
 
-/* "setting", "EUR 6,000", "2 purchases" */
+/* "no purchase", "EUR 6,000", "2 purchases" */
 const char *cs_say_price(const struct cs_document *words, const struct cs_price *price);
 
 /* A text whose only hole is {count}. */

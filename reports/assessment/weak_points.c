@@ -15,6 +15,31 @@ static const struct cs_weak_summary *summarize(const struct cs_assessment_layout
     return cs_weak_summary_for_page(arena, report);
 }
 
+bool cs_assesses_recording(const struct cs_assessment *assessment)
+{
+    bool does = false;
+    for (size_t s = 0; s < assessment->n_subjects; s++) {
+        does |= cs_service_class_of(assessment->subjects[s].services[0]) == CS_SERVICE_RECORDING;
+    }
+    return does;
+}
+
+const char *cs_say_recording_risk(const struct cs_assessment_layout *layout)
+{
+    if (layout->summary->designs[CS_AFTER]->points == NULL ||
+        cs_assesses_recording(layout->summary->assessment)) {
+        return NULL;
+    }
+    const struct cs_weak_list *list = &summarize(layout, CS_AFTER)->lists[CS_WEAK_SINGLE];
+    for (size_t i = 0; i < list->count; i++) {
+        if (cs_weak_stops_recording(list->rows[i]->finding)) {
+            return CS_SAID(layout->document, CS_T_ASSESS_RECORDING_RISK,
+                           {"title", list->rows[i]->label}, {"text", list->rows[i]->impact});
+        }
+    }
+    return NULL;
+}
+
 /* The lists share a table, so that their columns line up. Each begins with a row for its title. */
 static void add_list(struct cs_document *document, const struct cs_weak_list *list,
                      const char *title, size_t most)

@@ -2,6 +2,7 @@
 #include "reports/campaigns/pictures.h"
 #include "reports/campaigns/subjects.h"
 #include "sim/base/stats.h"
+#include "vocabulary/software.h"
 
 enum { EXACTLY = 500 };
 
@@ -97,7 +98,7 @@ static void tell_service(struct cs_document *document, const struct cs_sizing_se
     const struct cs_budget *budget = cs_budget_make(document, service, most);
     for (size_t i = 0; i < budget->count; i++) {
         struct cs_budget_line line = budget->lines[i];
-        line.name = cs_doc_sentence(document, cs_failure_title(document->arena, line.name));
+        line.name = cs_doc_sentence(document, cs_without_vendor(document->arena, line.name));
         add_line(document, &line, CS_INK_PLAIN);
     }
     add_line(document, &budget->total, CS_INK_BOLD);

@@ -4,6 +4,7 @@
 #include "reports/campaigns/summary/layout.h"
 #include "reports/campaigns/summary/parts.h"
 #include "reports/document/advice.h"
+#include "vocabulary/software.h"
 
 const char *cs_sizing_name(const struct cs_document *document, const char *subject)
 {
@@ -97,13 +98,24 @@ bool cs_sizing_is_assumed(const char *provenance)
     return provenance != NULL && strcmp(provenance, "assumed") == 0;
 }
 
+const struct cs_sizing_process *cs_same_failure_in(const struct cs_sizing *sizing,
+                                                   const struct cs_sizing_process *process)
+{
+    const struct cs_sizing_process *found = cs_sizing_failure(sizing, process->name);
+    for (size_t i = 0; found == NULL && i < sizing->n_processes; i++) {
+        const struct cs_sizing_process *it = &sizing->processes[i];
+        found = strcmp(it->general_title, process->general_title) == 0 ? it : NULL;
+    }
+    return found;
+}
+
 const char *cs_say_guess(const struct cs_document *document, const struct cs_sizing_guess *guess)
 {
     return guess->about == CS_GUESS_TAKEOVER
                ? guess->title
                : CS_SAID(document,
                          guess->about == CS_GUESS_REPAIR ? CS_T_SIZE_HOW_LONG : CS_T_SIZE_HOW_OFTEN,
-                         {"name", cs_failure_title(document->arena, guess->title)});
+                         {"name", cs_without_vendor(document->arena, guess->title)});
 }
 
 /* ---- The whole ---- */

@@ -5,8 +5,7 @@
 
 #include "reports/campaigns/summary/page.h"
 
-#define OF       " of "
-#define HARDWARE "Hardware"
+#define OF " of "
 
 struct kind {
     const struct cs_sizing_process *first;
@@ -150,14 +149,7 @@ static struct kinds find_kinds(const struct cs_document *words, struct cs_rated_
     return kinds;
 }
 
-/* Only their parts tell the hardware failures of a "server" and of a "computer" apart. */
-static bool reads_alike(const struct kind *one, const struct kind *other)
-{
-    return strcmp(one->first->kind_title, other->first->kind_title) == 0 ||
-           (strstr(one->name, HARDWARE) != NULL && strstr(other->name, HARDWARE) != NULL);
-}
-
-/* A kind with several rows is told apart by the designs that have each, else by its parts. */
+/* A family with several rows is told apart by the designs that have each, else by its parts. */
 static const char *say_kind(const struct cs_document *words, const struct kinds *kinds,
                             const struct kind *kind, size_t n_designs)
 {
@@ -165,7 +157,7 @@ static const char *say_kind(const struct cs_document *words, const struct kinds 
     bool needs_parts = false;
     for (const struct kind *it = kinds->list; it < kinds->list + kinds->count; it++) {
         needs_parts |= it != kind && kind->n_parts > 0 && it->last_design == kind->last_design &&
-                       reads_alike(it, kind);
+                       cs_same_text(it->first->family, kind->first->family);
     }
     const char *detail = cs_join(
         words, needs_parts ? cs_say_parts(words, kind->parts, kind->n_parts) : NULL, "; ", designs);

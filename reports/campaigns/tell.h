@@ -69,12 +69,9 @@ const struct cs_sizing_service *cs_sizing_find(const struct cs_sizing *sizing, c
 /* The failure of this name, "StorageFailure"; NULL when the design has none. */
 const struct cs_sizing_process *cs_sizing_failure(const struct cs_sizing *sizing, const char *name);
 
-/* Whether two identifiers mean the same failure in different designs; the failure of a design that
- * is the same as this one, or NULL; and a failure's title as it is in every design. */
-bool cs_is_same_failure(const char *name, const char *other);
+/* The same, or else the first that is its counterpart in another architecture; NULL. */
 const struct cs_sizing_process *cs_same_failure_in(const struct cs_sizing *sizing,
-                                                   const char *name);
-const char *cs_failure_title(struct cs_arena *arena, const char *title);
+                                                   const struct cs_sizing_process *process);
 
 /* The service that stands first; NULL when there is none. */
 const struct cs_sizing_service *cs_sizing_headline(const struct cs_sizing *sizing);

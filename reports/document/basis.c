@@ -6,6 +6,7 @@
 #include "reports/document/own_words.h"
 #include "reports/document/pages.h"
 #include "reports/document/sources.h"
+#include "vocabulary/software.h"
 
 #define FILLED(document, text, ...)                                                                \
     CS_FILLED((document)->arena, (document)->cover->language, (text), __VA_ARGS__)
@@ -107,9 +108,9 @@ static const char *outage_text(const struct cs_document *document, const struct 
 {
     return FILLED(
         document, basis->worst->n_outages > 1 ? CS_T_LEAD_OUTAGE_LONGEST : CS_T_LEAD_OUTAGE,
-        {"name", cs_doc_short_names(document->arena,
-                                    cs_service_name(document->arena, document->cover->language,
-                                                    basis->worst->told->id))},
+        {"name", cs_without_vendor(document->arena,
+                                   cs_service_name(document->arena, document->cover->language,
+                                                   basis->worst->told->id))},
         {"span", cs_doc_minutes(document->arena, basis->outage->to - basis->outage->from)});
 }
 
@@ -231,7 +232,7 @@ static void add_row(struct cs_document *document, const char *part, cs_time span
 const char *cs_doc_phase_text(const struct cs_document *document, const struct cs_phase *phase)
 {
     if (!phase->is_chosen && phase->label == cs_doc_fixed(document, CS_T_PHASE_BY_HAND)) {
-        return cs_doc_short_names(document->arena, phase->text); /* it says who does what */
+        return cs_without_vendor(document->arena, phase->text); /* it says who does what */
     }
     /* What follows a semicolon has times of the trace. */
     const char *text = cs_arena_printf(document->arena, "%s: %.*s", phase->label,
@@ -250,7 +251,7 @@ const char *cs_doc_phase_text(const struct cs_document *document, const struct c
     const char *rest = phase->is_chosen ? "" : text + strlen(phase->label) + strlen(": ");
     return rest[0] != '\0' && strncmp(phase->label, rest, strlen(rest)) == 0
                ? phase->label
-               : cs_doc_short_names(document->arena, text);
+               : cs_without_vendor(document->arena, text);
 }
 
 void cs_doc_largest_assumption(struct cs_document *document, const struct cs_summary *summary)

@@ -10,6 +10,7 @@
 #include "reports/story/infrastructure.h"
 #include "reports/story/replicas.h"
 #include "reports/story/story.h"
+#include "vocabulary/software.h"
 
 #define FILLED(document, text, ...)                                                                \
     CS_FILLED((document)->arena, (document)->cover->language, (text), __VA_ARGS__)
@@ -151,7 +152,7 @@ static void add_limits(struct cs_document *document)
         }
         cs_text_puts(&text, count++ == 0 ? "" : "; ");
         CS_FILL(&text, document->cover->language, CS_T_LEAD_LIMIT_OF,
-                {"name", cs_doc_short_names(document->arena, told->name)},
+                {"name", cs_without_vendor(document->arena, told->name)},
                 {"limit", cs_arena_printf(document->arena, "%" PRId64, limit->value)},
                 {"hours", cs_arena_printf(document->arena, "%" PRId64, hours->value)});
     }

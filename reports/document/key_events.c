@@ -13,6 +13,7 @@
 #include "reports/story/story.h"
 #include "reports/story/until.h"
 #include "sim/base/map.h"
+#include "vocabulary/software.h"
 
 #define FILLED(teller, text, ...)                                                                  \
     CS_FILLED((teller)->arena, (teller)->story->language, (text), __VA_ARGS__)
@@ -628,7 +629,8 @@ static void add_impact(const struct teller *teller, struct cs_key_event *event)
     const struct cs_summary_services *services = teller->services;
     const struct cs_served *first = NULL;
     cs_time from = 0;
-    size_t count = 0, alike = 0; /* of those, the same service on other machines */
+    const char **families = CS_NEW_ARRAY(teller->arena, const char *, services->interrupted + 1);
+    size_t count = 0, alike = 0; /* families; members of the first one */
     for (size_t i = 0; i < services->interrupted; i++) {
         const struct cs_served *served = services->list[i].served;
         size_t j = 0;
@@ -637,13 +639,20 @@ static void add_impact(const struct teller *teller, struct cs_key_event *event)
                 served->outages[j].from - event->records[0]->t_us > CS_MINUTE)) {
             j++;
         }
-        count += j < served->n_outages;
-        if (first == NULL && j < served->n_outages) {
+        if (j == served->n_outages) {
+            continue;
+        }
+        if (first == NULL) {
             first = served;
             from = served->outages[j].from;
         }
-        alike += j < served->n_outages &&
-                 cs_is_same_service_family(first->told->id, served->told->id);
+        size_t family = 0;
+        while (family < count && !cs_is_same_service_family(families[family], served->told->id)) {
+            family++;
+        }
+        families[family] = served->told->id;
+        count += family == count;
+        alike += family == 0;
     }
     if (first != NULL) {
         const char *name = cs_summary_name(teller->report, services, first, alike);
@@ -655,8 +664,8 @@ static void add_impact(const struct teller *teller, struct cs_key_event *event)
             teller, event,
             FILLED(teller,
                    services->kind == CS_SERVED_CLIENT ? CS_T_STEP_IMPACT : CS_T_STEP_IMPACT_ROLES,
-                   {"name", name}, {"count", number(teller, (int64_t)(count - alike + 1))},
-                   {"others", number(teller, (int64_t)(count - alike))}));
+                   {"name", name}, {"count", number(teller, (int64_t)count)},
+                   {"others", number(teller, (int64_t)(count - 1))}));
     }
 }
 
@@ -795,9 +804,9 @@ static void tell(const struct teller *teller, const struct item *item, struct cs
     if (event->count > 1 && !item->together) {
         add_repetitions(teller, event);
     }
-    event->text = cs_doc_short_names(teller->arena, event->text);
-    event->detail = cs_doc_short_names(teller->arena, event->detail);
-    event->repetitions = cs_doc_short_names(teller->arena, event->repetitions);
+    event->text = cs_without_vendor(teller->arena, event->text);
+    event->detail = cs_without_vendor(teller->arena, event->detail);
+    event->repetitions = cs_without_vendor(teller->arena, event->repetitions);
 }
 
 /* ---- The steps ---- */

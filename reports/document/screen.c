@@ -104,6 +104,9 @@ static void say_advice(struct cs_document *document, const struct cs_summary *su
 {
     const struct cs_advice_list *advice = document->report->advice;
     if (advice == NULL || advice->count == 0) {
+        if (advice != NULL && cs_summary_has_harm(summary) && cs_doc_chosen(summary) == 0) {
+            cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_LEAD_NO_ADVICE));
+        }
         return;
     }
     const struct cs_advice *measure = to_measure(advice);
@@ -121,6 +124,9 @@ static void say_advice(struct cs_document *document, const struct cs_summary *su
             document, CS_T_ADVICE_FIRST, {"title", best.title}, {"cost", cost}, {"span", span},
             {"name",
              cs_service_name(document->arena, document->report->story->language, best.service)});
+        if (best.saves_data) {
+            best.effect = FILLED(document, CS_T_ADVICE_SAVES_DATA, {"text", best.effect});
+        }
         const char *text = cs_doc_advice_effect(document, &best, missed);
         text = missed > 0 ? text : FILLED(document, CS_T_SENTENCE, {"text", text});
         text = best.unhelped == NULL

@@ -17,6 +17,7 @@
 #include "reports/story/story.h"
 #include "reports/story/until.h"
 #include "vocabulary/failure_types.h"
+#include "vocabulary/software.h"
 
 #define FILLED(report, text, ...)                                                                  \
     CS_FILLED((report)->story->arena, (report)->story->language, (text), __VA_ARGS__)
@@ -40,18 +41,6 @@ static void say(struct cs_text *out, const char *sentence)
         cs_text_printf(out, "%s%s%s", out->length == 0 ? "" : " ", sentence,
                        sentence[strlen(sentence) - 1] == '.' ? "" : ".");
     }
-}
-
-const char *cs_doc_short_names(struct cs_arena *arena, const char *text)
-{
-    static const char vendor[] = "Milestone XProtect ";
-    struct cs_text out = {0};
-    for (const char *at = strstr(text, vendor); at != NULL; at = strstr(text, vendor)) {
-        cs_text_add(&out, text, (size_t)(at - text));
-        text = at + strlen(vendor);
-    }
-    cs_text_puts(&out, text);
-    return cs_text_keep(arena, &out);
 }
 
 /* ---- The clock ---- */
@@ -735,7 +724,7 @@ static void add_notices(const struct cs_report *report, const struct cs_notices 
                        (notice->kind == CS_NOTICE_TO_KNOW && is_count(report->story, notice->seq));
         if (notice->brief != NULL && !is_told) {
             struct cs_text text = {0};
-            say(&text, cs_doc_short_names(report->story->arena, notice->brief));
+            say(&text, cs_without_vendor(report->story->arena, notice->brief));
             statements->list[statements->count++] = (struct cs_statement){
                 kind, cs_text_keep(report->story->arena, &text), notice->seq};
         }
@@ -757,8 +746,8 @@ static void add_delays(struct cs_summary *summary, const struct cs_served *serve
     for (const struct cs_delay *it = found->list; it < found->list + found->count; it++) {
         bool of_standby = it == cs_delay_like(found, CS_B_NO_STANDBY);
         bool of_pool = of_standby && summary->pool.text != NULL;
-        const char *text = cs_doc_short_names(story->arena, of_pool ? summary->pool.text
-                                                                    : cs_story_delay(story, it));
+        const char *text = cs_without_vendor(story->arena, of_pool ? summary->pool.text
+                                                                   : cs_story_delay(story, it));
         bool is_new = delays->count < CS_BLOCKER_TYPES &&
                       (!of_pool || summary->pool.not_replaced > 0);
         for (const struct cs_statement *told = delays->list; told < delays->list + delays->count;
@@ -795,7 +784,7 @@ static void find_statements(struct cs_summary *summary)
     add_notices(report, caveats, "caveat", &summary->notices);
     for (size_t i = 0; i < risks.count;) {
         const uint64_t seq = risks.list[i].record->seq;
-        const char *text = cs_doc_short_names(arena, cs_risk_text(report->story, &risks, &i));
+        const char *text = cs_without_vendor(arena, cs_risk_text(report->story, &risks, &i));
         summary->risks.list[summary->risks.count++] = (struct cs_statement){"risk", text, seq};
     }
     summary->delays.list = CS_NEW_ARRAY(arena, struct cs_statement, CS_BLOCKER_TYPES);
@@ -829,7 +818,7 @@ static void set_moment(struct cs_summary *summary, cs_time at, enum cs_fixed_tex
     summary->moment = at;
     summary->moment_name = FILLED(
         report, name, {"time", cs_summary_clock(report->story, summary->zero, at)},
-        {"name", lead == NULL ? "" : cs_doc_short_names(report->story->arena, lead->told->name)});
+        {"name", lead == NULL ? "" : cs_without_vendor(report->story->arena, lead->told->name)});
 }
 
 /* The state that explains the outage: what it waited in, else the one in which it ended. Without
@@ -962,6 +951,20 @@ static const char *problem_of(const struct cs_summary *summary)
                : NULL;
 }
 
+/* "Met" must not seem to cover lost data. */
+static const char *verdict_of(const struct cs_report *report,
+                              const struct cs_summary_services *services)
+{
+    const struct cs_targets *targets = services->targets;
+    const char *verdict = cs_targets_text(report, targets);
+    bool is_clear = targets->count == 0 || targets->missed > 0 ||
+                    cs_harm_row(services, CS_HARM_TO_DATA) == NULL;
+    for (size_t i = 0; i < targets->count; i++) {
+        is_clear = is_clear || targets->list[i].kind == CS_TARGET_DATA;
+    }
+    return is_clear ? verdict : FILLED(report, CS_T_TARGETS_NONE_FOR_DATA, {"verdict", verdict});
+}
+
 static void set_headline(struct cs_summary *summary)
 {
     bool misses = summary->missed[0] != '\0';
@@ -1019,9 +1022,9 @@ const struct cs_summary *cs_summary_make(const struct cs_report *report)
     find_statements(summary);
     find_moment(summary);
     summary->impact = impact_of(summary);
-    summary->explanation = cs_doc_short_names(report->story->arena, explanation_of(summary));
+    summary->explanation = cs_without_vendor(report->story->arena, explanation_of(summary));
     cs_summary_tell_quorum(summary);
-    summary->verdict = cs_targets_text(report, summary->services.targets);
+    summary->verdict = verdict_of(report, &summary->services);
     summary->missed = missed_of(summary);
     summary->tone = tone_of(summary);
     summary->loss = cs_harm_sentence(report, cs_harm_row(&summary->services, CS_HARM_TO_DATA));

@@ -233,10 +233,6 @@ const char *cs_summary_clock(const struct cs_story *story, cs_time zero, cs_time
 /* "2:48", "1:02:48" from an hour on; rounded to the second. */
 const char *cs_doc_minutes(struct cs_arena *arena, cs_time span);
 
-/* The text with XProtect's services as diagrams and recommendations name them: "Management Server"
- * for "Milestone XProtect Management Server". */
-const char *cs_doc_short_names(struct cs_arena *arena, const char *text);
-
 /* Services or roles by their ids: "Log in, Recording on REC1, REC2". */
 const char *cs_doc_service_names(const struct cs_report *report, const char *const *ids,
                                  size_t count);

@@ -7,6 +7,7 @@
 #include "reports/document/summary.h"
 #include "reports/document/summary_harms.h"
 #include "reports/story/until.h"
+#include "vocabulary/software.h"
 
 #define FILLED(report, text, ...)                                                                  \
     CS_FILLED((report)->story->arena, (report)->story->language, (text), __VA_ARGS__)
@@ -151,7 +152,7 @@ const char *cs_summary_name(const struct cs_report *report,
         return FILLED(report, CS_T_HARM_WITH_DATABASES, {"name", served->told->name});
     }
     if (total <= 1 || count == 1) {
-        return cs_doc_short_names(report->story->arena, served->told->name);
+        return cs_without_vendor(report->story->arena, served->told->name);
     }
     static const enum cs_fixed_text texts[2][2] = {
         {CS_T_FIRST_SOME_OF, CS_T_FIRST_ALL_OF}, {CS_T_FIRST_SOME_SERVERS, CS_T_FIRST_ALL_SERVERS}};

@@ -53,4 +53,7 @@ void cs_replay_add_screen(const struct cs_incident_layout *layout);
 /* replay_json.c: the member "replay". */
 void cs_replay_json(struct cs_text *out, const struct cs_incident_summary *summary);
 
+/* Whether it fits the logs and has the downtime of users, which then leads a document. */
+bool cs_replay_shows_users(const struct cs_replay_summary *summary);
+
 #endif

@@ -136,6 +136,11 @@ static void add_remedies(const struct cs_incident_layout *layout)
     }
 }
 
+bool cs_replay_shows_users(const struct cs_replay_summary *summary)
+{
+    return summary->replay->has_functions && summary->replay->trials->runs_alike > 0;
+}
+
 void cs_replay_add_section(const struct cs_incident_layout *layout)
 {
     struct cs_document *document = layout->document;
@@ -146,7 +151,9 @@ void cs_replay_add_section(const struct cs_incident_layout *layout)
     cs_doc_text(document, CS_INK_PLAIN, summary->steps);
     add_milestones(layout, layout->is_terminal ? CS_DOC_MOST_LINES : PAGE_ROWS,
                    layout->is_terminal ? RANKS : RANKS - 1);
-    cs_doc_text(document, CS_INK_PLAIN, summary->outages);
+    cs_incident_add_text(document, CS_INK_PLAIN,
+                         layout->is_terminal || !cs_replay_shows_users(summary) ? summary->outages
+                                                                                : NULL);
     add_readings(layout, SIZE_MAX);
     cs_doc_heading(document, cs_doc_fixed(document, CS_T_REPLAY_ASSUMPTIONS));
     cs_doc_list(document);

@@ -161,9 +161,6 @@ static void add_limits(struct cs_document *document, const struct cs_review_repo
     if (has_costs(review)) {
         cs_doc_add(document, cs_doc_fixed(document, CS_T_REVIEW_LIMIT_COST), CS_INK_PLAIN, 0);
     }
-    if (review->not_applicable > 0) {
-        cs_doc_add(document, cs_doc_fixed(document, CS_T_REVIEW_LIMIT_IDLE), CS_INK_PLAIN, 0);
-    }
     if (review->n_assumed > 0 && review->n_left_out > 0) { /* else it is a finding */
         cs_doc_add(document,
                    SAID(document, CS_T_REVIEW_LIMIT_ASSUMED,

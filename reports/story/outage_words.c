@@ -74,9 +74,13 @@ void cs_outage_cause(const struct cs_story *story, const struct cs_outage *outag
 bool cs_needs_session(const struct cs_story *story, const struct cs_outages *outages,
                       const struct cs_served *served)
 {
-    const struct cs_served *log_in = cs_served_find(outages, "client/Log in");
+    if (!cs_is_same_service_family(served->told->id, "client/Live and playback")) {
+        return false;
+    }
+    const char *where = served->told->id + cs_service_family_length(served->told->id);
+    const struct cs_served *log_in = cs_served_find(
+        outages, cs_arena_printf(story->arena, "client/Log in%s", where));
     return log_in != NULL && log_in->n_outages > 0 &&
-           strcmp(served->told->id, "client/Live and playback") == 0 &&
            cs_story_set(story, story->cluster, "TokenLifetime", story->horizon) != NULL;
 }
 

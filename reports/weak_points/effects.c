@@ -25,14 +25,17 @@ const char *cs_weak_affected(const struct cs_weak_words *words,
     if (subject->n_services < 2) {
         return service->name;
     }
-    return CS_WEAK_SAY(words,
-                       servers < subject->n_services ? CS_T_WEAK_SOME_SERVERS
-                       : subject->is_rest            ? CS_T_WEAK_OTHER_SERVERS
-                       : servers == 2                ? CS_T_WEAK_BOTH_SERVERS
-                                                     : CS_T_WEAK_ALL_SERVERS,
-                       {"name", subject->short_name}, {"machine", service->machine},
-                       {"count", cs_say_whole(words->arena, servers)},
-                       {"all", cs_say_whole(words->arena, subject->n_services)});
+    const bool is_some = servers < subject->n_services;
+    const enum cs_fixed_text of_servers = is_some            ? CS_T_FIRST_SOME_SERVERS
+                                          : subject->is_rest ? CS_T_FIRST_OTHER_SERVERS
+                                                             : CS_T_FIRST_ALL_SERVERS;
+    const enum cs_fixed_text of_workstations = is_some            ? CS_T_FIRST_SOME_OF
+                                               : subject->is_rest ? CS_T_FIRST_OTHERS_OF
+                                                                  : CS_T_FIRST_ALL_OF;
+    return CS_WEAK_SAY(
+        words, cs_same_text(service->machine, "workstation") ? of_workstations : of_servers,
+        {"name", subject->short_name}, {"count", cs_say_whole(words->arena, servers)},
+        {"total", cs_say_whole(words->arena, subject->n_services)});
 }
 
 /* The servers are some of `among`, so with unequal ones there is only an upper bound. */

@@ -123,10 +123,15 @@ static bool is_miss(const struct cs_weak_finding *finding)
     return finding->missed;
 }
 
-static bool stops_recording(const struct cs_weak_finding *finding)
+bool cs_weak_stops_recording(const struct cs_weak_finding *finding)
 {
-    return finding->outages->service->rank == CS_SERVICE_RECORDING && finding->outages->lasts &&
-           finding->downtime_per_year > 0;
+    /* That a site without power records nothing is news only as its main outage. */
+    const size_t count = strcmp(finding->cause, "site-power") == 0 ? 1 : finding->n_outages;
+    bool stops = false;
+    for (const struct cs_weak_outage *it = finding->outages; it < finding->outages + count; it++) {
+        stops = stops || (it->service->rank == CS_SERVICE_RECORDING && it->lasts);
+    }
+    return stops && finding->downtime_per_year > 0;
 }
 
 /* The first single failure of a sort, however low it ranks. */
@@ -152,7 +157,7 @@ static void choose_shown(struct cs_weak_summary *summary, size_t room)
     size_t lines = show_flaws(summary);
     lines += show_subjects(summary);
     lines += show_first(summary, is_miss);
-    lines += show_first(summary, stops_recording);
+    lines += show_first(summary, cs_weak_stops_recording);
     for (size_t i = 0; i < CS_LEN(turns); i++) {
         const struct cs_weak_list *list = &summary->lists[turns[i]];
         const struct cs_weak_row *row = list->rows[next[turns[i]]]; /* NULL after the last */

@@ -153,6 +153,9 @@ bool cs_weak_is_judged(const struct cs_weak_failure *failure);
 
 /* ---- row.c ---- */
 
+/* Whether it has a rate, and stops some recording until somebody acts. */
+bool cs_weak_stops_recording(const struct cs_weak_finding *finding);
+
 /* `options` as in struct cs_weak_report. */
 struct cs_weak_row cs_weak_row_make(const struct cs_weak_words *words,
                                     const struct cs_weak_points *points, const char *options,

@@ -761,7 +761,7 @@ bool cs_guidance_find(const struct cs_evidence *evidence, const struct cs_served
                                             ? CS_T_ADVICE_ASSESSED
                                             : row->effect;
             advice->effect = CS_FILLED(arena, cs_advice_language(), effect,
-                                       {"name", served->told->name}, {"cause", advice->removes});
+                                       {"name", served->told->name});
             return true;
         }
     }

@@ -64,9 +64,11 @@ struct cs_advice {
     cs_time saved;         /* the same for all services or roles together */
     size_t fixes;          /* so many missed targets are met */
     bool overlaps;         /* a campaign with it exceeds a limit, but only when failures overlap */
+    double doubt;          /* share of plausible cases that miss its tightest met target; 0: few */
     const char *effect;    /* "Log in: 3 min 12 s instead of 33 min 9 s" */
     const char *drawback;  /* a sentence */
-    const char *unhelped;  /* a sentence: equals of the service that stay down; NULL: none */
+    const char *unhelped;  /* sentences: lost data, equals of the service that stay down; NULL */
+    bool saves_data;       /* the run loses data only without the change */
     /* Makes the change when added to the command; quoted for a shell. "": there is nothing to
      * change. */
     const char *option;

@@ -7,6 +7,8 @@
 #include "models/actions/hazards.h"
 #include "oracle/oracle.h"
 #include "outcome/delays.h"
+#include "outcome/harms.h"
+#include "outcome/index.h"
 #include "study/advice/guidance.h"
 #include "study/advice/prices.h"
 #include "study/replications.h"
@@ -55,6 +57,17 @@ static cs_time add_up(const struct advisor *advisor, const struct cs_story *stor
         }
     }
     return sum;
+}
+
+static bool loses_data(const struct cs_story *story)
+{
+    if (cs_records_of(story, CS_KIND_LOSS).count == 0) {
+        return false;
+    }
+    const struct cs_outages *outages = cs_outages_find(story);
+    struct cs_services_in_use services = cs_services_in_use(story, outages);
+    const struct cs_harms harms = cs_harms_find(story, outages, &services);
+    return cs_harm_to(&harms, CS_HARM_TO_DATA) != NULL;
 }
 
 static bool is_target(const struct cs_expect_verdict *verdict)
@@ -126,6 +139,7 @@ static const void *run_trial(void *context, size_t job, struct cs_arena *arena)
                                                   options.replication);
     trial->saved = advisor->total - add_up(advisor, story, trial->downtime);
     if (trial->saved > 0) {
+        trial->loses_data = loses_data(story);
         compare_verdicts(advisor->run->judgement, cs_oracle_judge(arena, story->trace), trial);
         confirm_fixes(advisor, trial);
     }
@@ -292,6 +306,25 @@ static const char *say_unhelped(const struct advisor *advisor, const struct cs_t
                                   {"count", cs_arena_printf(advisor->arena, "%zu", count)});
 }
 
+/* Lost data matters more than the downtime by which the change was chosen. */
+static void add_data_loss(const struct advisor *advisor, const struct cs_trial *trial,
+                          struct cs_advice *advice)
+{
+    const struct cs_language *language = cs_advice_language();
+    const bool lost = loses_data(advisor->evidence.story);
+    advice->saves_data = lost && !trial->loses_data;
+    if (advice->saves_data) {
+        advice->effect = CS_FILLED(advisor->arena, language, CS_T_ADVICE_SAVES_DATA,
+                                   {"text", advice->effect});
+    } else if (trial->loses_data) {
+        const char *text =
+            language->texts[lost ? CS_T_ADVICE_STILL_LOSES_DATA : CS_T_ADVICE_LOSES_DATA];
+        advice->unhelped = advice->unhelped == NULL
+                               ? text
+                               : cs_arena_printf(advisor->arena, "%s %s", text, advice->unhelped);
+    }
+}
+
 static void recommend(struct advisor *advisor, const struct cs_trial *trial, size_t place,
                       struct cs_side_effect_tests *tests)
 {
@@ -306,6 +339,7 @@ static void recommend(struct advisor *advisor, const struct cs_trial *trial, siz
     advice.saved = trial->saved;
     advice.effect = effect_on(advisor, service, trial->downtime[place]);
     advice.unhelped = say_unhelped(advisor, trial, place);
+    add_data_loss(advisor, trial, &advice);
     if (advice.unhelped != NULL) {
         advice.drawback = cs_arena_printf(advisor->arena, "%s %s", advice.unhelped,
                                           advice.drawback);

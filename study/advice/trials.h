@@ -24,6 +24,8 @@ struct cs_trial {
     bool spoils;                        /* something fails that did not */
     size_t fixes;        /* missed targets that are met; 1 for a removed weak point */
     bool overlaps;       /* a campaign with it exceeds a limit, but only when failures overlap */
+    double doubt;        /* as in struct cs_advice */
+    bool loses_data;     /* in a run */
     cs_time gain, saved; /* less downtime of the measured service; of all */
     cs_time *totals;     /* of a run: of all services, by replication; -1: unknown */
     struct cs_downtime *downtime;   /* of a run, by service */

@@ -413,7 +413,7 @@ static struct cs_advice alert_on(const struct advisor *advisor,
     advice.service = outage->service->id;
     advice.before = advice.after = outage->downtime;
     advice.effect = CS_FILLED(advisor->arena, cs_advice_language(), CS_T_ADVICE_UNTRIED,
-                              {"name", outage->service->name}, {"cause", advice.removes});
+                              {"name", outage->service->name});
     return advice;
 }
 

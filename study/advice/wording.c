@@ -4,26 +4,22 @@
 #include "reports/language/shell.h"
 #include "scenarios/reader/override.h"
 #include "study/advice/prices.h"
+#include "vocabulary/software.h"
 
 const struct cs_language *cs_advice_language(void)
 {
     return cs_language_find("en");
 }
 
-/* A long name is clear without its vendor. */
-static const char *brief(const char *name)
-{
-    static const char vendor[] = "Milestone XProtect ";
-    bool has_vendor = name != NULL && strncmp(name, vendor, strlen(vendor)) == 0;
-    return has_vendor ? name + strlen(vendor) : name;
-}
-
 const char *cs_advice_text(struct cs_arena *arena, enum cs_fixed_text text,
                            const struct cs_advice_words *words)
 {
-    return CS_FILLED(arena, cs_advice_language(), text, {"role", brief(words->role)},
-                     {"resource", brief(words->resource)}, {"name", brief(words->name)},
-                     {"other", brief(words->other)}, {"now", words->now}, {"value", words->value});
+    return CS_FILLED(arena, cs_advice_language(), text,
+                     {"role", cs_without_vendor(arena, words->role)},
+                     {"resource", cs_without_vendor(arena, words->resource)},
+                     {"name", cs_without_vendor(arena, words->name)},
+                     {"other", cs_without_vendor(arena, words->other)}, {"now", words->now},
+                     {"value", words->value});
 }
 
 struct cs_candidate cs_candidate_of(enum cs_remedy_id remedy)

@@ -277,6 +277,10 @@ static void compare_services(const struct advisor *advisor, struct cs_trial *tri
         const struct cs_sizing_service *after = cs_sizing_subject(trial->sizing, id);
         if (before != NULL && after != NULL) {
             trial->spoils = meets_availability(before) && misses_availability(after);
+            if (cs_target_standing(after, CS_SIZING_AVAILABILITY) == CS_STANDING_MET_UNCERTAIN) {
+                const double doubt = 1.0 - cs_judged(after, CS_SIZING_AVAILABILITY)->target.chance;
+                trial->doubt = doubt > trial->doubt ? doubt : trial->doubt;
+            }
             for (enum cs_sizing_target_kind kind = 0; kind < CS_SIZING_TARGET_KINDS; kind++) {
                 trial->overlaps |= cs_is_missed_by_overlaps(after, kind);
                 trial->fixes += misses_alone(before, kind) &&
@@ -408,6 +412,7 @@ static struct cs_advice advice_of(const struct advisor *advisor, const struct ai
     advice.after = after->budget_us;
     advice.saved = advice.before - advice.after;
     advice.fixes = trial->fixes;
+    advice.doubt = trial->doubt;
     advice.overlaps = trial->overlaps;
     advice.effect = cs_advice_effect(arena, CS_T_ADVICE_FROM_TO_YEAR, name_of(arena, aim, after),
                                      cs_say_span(arena, (double)advice.before),

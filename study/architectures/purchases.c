@@ -72,15 +72,14 @@ static int licence_of(const struct cs_design *design)
 }
 
 /* A recording server whose cameras are not counted is assumed to have 60. */
-static bool is_large(const struct cs_design *design)
+static int64_t count_cameras(const struct cs_design *design)
 {
     enum { CAMERAS_EACH = 60 };
     int cameras = 0;
     for (int i = 0; i < design->n_components; i++) {
         cameras += design->components[i].type == CS_C_RECORDING_SERVER ? CAMERAS_EACH : 0;
     }
-    return (design->xprotect.counts_cameras ? design->xprotect.cameras : cameras) >
-           CS_EXPRESS_CAMERAS;
+    return design->xprotect.counts_cameras ? design->xprotect.cameras : cameras;
 }
 
 struct cs_changes cs_least_edition(struct cs_arena *arena, const struct cs_source *source,
@@ -90,7 +89,8 @@ struct cs_changes cs_least_edition(struct cs_arena *arena, const struct cs_sourc
     struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
     const struct cs_review *own = cs_source_review(scratch, source, changes, NULL);
     struct cs_changes found = CS_NO_CHANGES;
-    for (size_t i = is_large(original); !original->wishes.is_owned && i < CS_LEN(editions); i++) {
+    const bool is_large = count_cameras(original) > CS_EXPRESS_CAMERAS;
+    for (size_t i = is_large; !original->wishes.is_owned && i < CS_LEN(editions); i++) {
         const struct cs_change change = {"SqlServer.Edition", cs_edition_name(editions[i])};
         const struct cs_changes tried = {CS_COPY_ARRAY(arena, &change, 1), 1};
         const struct cs_changes all = cs_changes_joined(scratch, changes, tried);
@@ -175,6 +175,8 @@ void cs_way_quote(struct cs_arena *arena, struct cs_built_way *built, const stru
     /* A higher edition is among the changes. */
     needed.of[SQL] = licence_of(built->design) > needed.of[SQL] ? CS_EDITION_EXPRESS
                                                                 : licence_of(built->design);
+    way->cannot_grow = built->design->sql.edition == CS_EDITION_EXPRESS &&
+                       count_cameras(built->design) > CS_EXPRESS_CAMERAS * 4 / 5;
     way->edition = cs_edition_name(built->design->sql.edition);
     struct cs_candidate list[ITEMS + 1];
     size_t count = list_purchases(arena, needed, owned, list);

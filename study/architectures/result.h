@@ -56,6 +56,7 @@ struct cs_way {
     const char *servers; /* "N1 in Room A, N2 in Room B" */
     const char *notes;   /* sentences about what it couldn't keep; NULL: none */
     const char *edition; /* of SQL Server, as it is priced and simulated */
+    bool cannot_grow;    /* that is Express, with more than 4/5 of CS_EXPRESS_CAMERAS */
     const struct cs_upgrade *purchases, *improvements; /* for the architecture; from the search */
     size_t n_purchases, n_improvements;
     struct cs_price price;    /* of both */

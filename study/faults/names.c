@@ -5,6 +5,7 @@
 
 #include "models/actions/hazards.h"
 #include "reports/language/language.h"
+#include "vocabulary/software.h"
 
 static const char *with_initial(struct cs_arena *arena, const char *text, bool is_capital)
 {
@@ -87,10 +88,7 @@ void cs_name_failure(struct cs_arena *arena, struct cs_failure *failure)
         failure->label = synonym == NULL ? kind : with_initial(arena, synonym, true);
         kind = with_initial(arena, failure->label, false);
     }
-    static const char product[] = "Milestone XProtect "; /* campaigns leave it out, too */
-    if (failure->subject != NULL && strncmp(failure->subject, product, strlen(product)) == 0) {
-        failure->subject += strlen(product);
-    }
+    failure->subject = cs_without_vendor(arena, failure->subject);
     failure->title = title_of(arena, failure->label, failure->subject);
     failure->in_text = title_of(arena, kind, failure->subject);
 }

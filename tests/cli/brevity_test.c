@@ -29,7 +29,7 @@ Test(brevity, an_assessment_has_the_test_plan_on_request)
     expect(
         DESIGN(
             "4") "for level in '' --full; do @ assess d.json --years 20 $level --report r.md >o; "
-                 "grep -c 'No such plan has run on a real cluster' r.md; done",
+                 "grep -c 'no generated plan has run on a real cluster' r.md; done",
         0, "0\n1\n");
 }
 

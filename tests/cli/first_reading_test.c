@@ -156,8 +156,8 @@ Test(first_reading, an_assessment_that_meets_its_targets_names_what_remains)
     expect(
         SERVER
         "@ assess d.json --years 100 --report r.md >o; grep -c 'met under the assumptions' r.md; "
-        "grep -A2 '^#* Remaining risks' r.md | grep -o 'causes for [a-z-]*' | sort",
-        0, "1\ncauses for log-in\ncauses for recording\n");
+        "grep -A2 '^#* Remaining risks' r.md | grep -o 'a year for [a-z-]*' | sort",
+        0, "1\na year for log-in\na year for recording\n");
 }
 
 Test(first_reading, no_option_or_step_looks_useless_without_its_subject)
@@ -205,4 +205,121 @@ Test(first_reading, the_choice_for_a_plan_says_that_nothing_is_owned)
                                                           " | grep -c '^Choose .*, if nothing is "
                                                           "bought yet'; done; true",
            0, "1\n0\n");
+}
+
+#define CONTROL_ROOMS INIT("--template xprotect --rooms 2 --control-room A,B --nodes A1,B1")
+#define SPLIT_PAIR                                                                                 \
+    INIT("--template failover-pair --rooms 2 --control-room A,B --target 'Log in=5m'")             \
+    "jq -n '{domain: \"Room A\", toDomain: \"Room B\"} as $link | {design: \"d.json\", "           \
+    "until: \"2h\", actions: [{at: \"10m\", do: \"CutLink\"} + $link, "                            \
+    "{at: \"50m\", do: \"MendLink\"} + $link]}' >s.json; "
+
+Test(first_reading, a_met_target_does_not_cover_lost_data)
+{
+    expect(SPLIT_PAIR "@ run s.json" WIDE, 0, "The target is met. Data loss has no target.");
+}
+
+Test(first_reading, advice_says_what_becomes_of_lost_data)
+{
+    expect(SPLIT_PAIR "@ run s.json --report r.md" WIDE
+                      " >s; grep -l ', and no data is lost' s r.md",
+           0, "s\nr.md\n");
+}
+
+Test(first_reading, a_service_counts_once_however_many_workstations_have_it)
+{
+    expect(CONTROL_ROOMS "@ run d.json --fault 'PowerLoss A1' --report r.md >o; cat r.md", 0,
+           "log-in at both workstations and 5 other services");
+}
+
+Test(first_reading, video_needs_a_session_at_each_workstation)
+{
+    expect(CONTROL_ROOMS "@ run d.json --fault 'PowerLoss A1'" WIDE, 0,
+           "Live and playback (users already logged in)");
+}
+
+Test(first_reading, a_run_without_advice_says_so)
+{
+    expect(CONTROL_ROOMS "@ run d.json --fault 'PowerLoss A1'" WIDE, 0, "No change that was tried");
+}
+
+Test(first_reading, the_diagram_of_a_pair_has_its_direct_cable)
+{
+    expect(
+        INIT(
+            "--template failover-pair --target 'Configuration=data loss 1h'") "@ assess d.json "
+                                                                              "--years 20 --report "
+                                                                              "r.html >o; grep -o "
+                                                                              "'direct heartbeat "
+                                                                              "cable' r.html",
+        0, "direct heartbeat cable");
+}
+
+Test(first_reading, a_failure_of_sql_server_is_one_cause_in_all_architectures)
+{
+    expect(INIT("--template xprotect --sql availability-group") "mv d.json g.json; @ init design "
+                                                                "d.json --template xprotect >o; "
+                                                                "@ compare d.json g.json --years "
+                                                                "200 --report r.md >o; "
+                                                                "grep -c '^. Faulty update.* none' "
+                                                                "r.md; grep -c '^. "
+                                                                "Storage.* none' r.md",
+           0, "0\n1\n");
+}
+
+Test(first_reading, an_impossible_procedure_has_the_outage_of_the_real_one)
+{
+    expect("@ run " CS_SOURCE_DIR "/scenarios/xprotect-configuration/xp-configuration-paused.json "
+           "--report r.md >o; grep -m1 'log.in' r.md",
+           0, "recommended procedure, plan for 3");
+}
+
+Test(first_reading, an_incident_begins_with_the_downtime_of_users)
+{
+    expect("@ import " CS_SOURCE_DIR "/docs/example-export --incident 3 --replay --zone +01:00 "
+           "--report r.md >o; grep -o 'Simulated downtime\\|Roles affected$' r.md | tail -2",
+           0, "Simulated downtime\nRoles affected\n");
+}
+
+Test(first_reading, advice_that_meets_a_target_has_its_chance)
+{
+    expect(INIT("--template sql --target 'SQL Server=99.97%'") "@ campaign d.json --years 200 "
+                                                               "--report r.md >o; grep 'second "
+                                                               "storage controller' -A2 r.md",
+           0, "then met. The availability suffices in");
+}
+
+Test(first_reading, lost_recording_is_a_weak_point_without_a_target)
+{
+    expect(INIT("--template xprotect --rooms 2 --recording-servers 6 --standby-pool 2 "
+                "--control-room A,B --target 'Log in=room 10m'") "@ weak-points d.json "
+                                                                 "--single-only" WIDE,
+           0, "Recording on 2 of 6 servers");
+}
+
+#define UNPROTECTED                                                                                \
+    INIT("--template failover-pair --recording-servers 3 --target 'Log in=10m' "                   \
+         "--target 'Configuration=data loss 1h'")
+
+Test(first_reading, an_assessment_names_recording_without_a_target)
+{
+    expect(UNPROTECTED "@ assess d.json --years 20 --forbid architecture --report r.md >o; "
+                       "grep -o 'at risk: Computer hardware\\|It protects recording' r.md | uniq",
+           0, "at risk: Computer hardware\nIt protects recording\n");
+}
+
+#define SMALL INIT("--template xprotect --nodes S --cameras 290 --target 'Log in=99.9%'")
+
+Test(first_reading, a_choice_names_its_edition_and_its_rates)
+{
+    expect(SMALL "@ compare d.json --architectures --years 20" WIDE
+                 " | grep -o 'room to grow\\|Express, not Enterprise\\|rates are assumed'",
+           0, "room to grow\nExpress, not Enterprise\nrates are assumed\n");
+}
+
+Test(first_reading, the_better_design_can_still_miss_its_targets)
+{
+    expect(SERVER "@ compare d.json --with 'Failures.ServiceHang.Every=exponential(99y)' "
+                  "--years 200" WIDE "; true",
+           0, "The chosen design is not enough");
 }

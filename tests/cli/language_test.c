@@ -16,6 +16,7 @@
 #include "reports/language/names.h"
 #include "tests/cli/support.h"
 #include "tests/reports/made_sizing.h"
+#include "vocabulary/software.h"
 
 /* White square brackets: no name has them. */
 #define OPEN     "\xe2\x9f\xa6"
@@ -175,7 +176,7 @@ static void add_forms(struct strings *strings, struct cs_arena *arena, const cha
     add(strings, label);
     for (int first = 0; first < 2; first++) {
         struct cs_text form = {0};
-        cs_put_in_sentence(&form, cs_doc_short_names(arena, label), first);
+        cs_put_in_sentence(&form, cs_without_vendor(arena, label), first);
         add(strings, cs_text_keep(arena, &form));
         cs_put_in_sentence(&form, label, first);
         add(strings, cs_text_keep(arena, &form));

@@ -315,6 +315,7 @@ Test(campaign_summary, a_cause_that_both_designs_have_is_one_row)
         struct cs_sizing_process *process = &all->designs[i]->processes[0];
         struct cs_sizing_cause *cause = &all->designs[i]->services[0].causes[0];
         process->kind_title = "service hang";
+        process->general_title = "service hang (Management Server)";
         cause->name = process->name = cs_arena_printf(words.arena, "ServiceHang of %s",
                                                       services[i]);
         cause->title = cs_arena_printf(words.arena, "service hang (%s)", services[i]);

@@ -53,12 +53,13 @@ Test(plan_scope, shuts_down_a_host_and_each_room_in_order)
     cr_expect_eq(host->n_outages, 0);
 
     /* The standby is in Room B. */
-    const struct cs_acceptance_test *room = titled(plan, "Shut down the servers in Room A");
+    const struct cs_acceptance_test *room = titled(plan,
+                                                   "Shut down the cluster's servers in Room A");
     HAS(room->steps[0].text, "Stop the recording server on REC1. If");
     HAS(room->recording, "The cameras of REC1 have a gap of up to");
     HAS(room->recording, "continues on the other recording server.");
     HAS(room->not_proven, "also take the cluster's witness");
-    room = titled(plan, "Shut down the servers in Room B");
+    room = titled(plan, "Shut down the cluster's servers in Room B");
     cr_expect(room->n_steps == 1 && room->n_gaps == 0);
     HAS(room->not_proven, "The recording server in Room B keeps running");
 
@@ -82,12 +83,13 @@ Test(plan_scope, evacuates_no_room_that_the_cluster_needs)
     const struct cs_acceptance_plan *plan = plan_of(INIT
                                                     "sql --nodes A,B,C --rooms 2 --witness none");
     cr_expect(cs_plan_leaves_out(
-        plan, "Shut down the servers in Room A: the other nodes and the witness do not"));
-    cr_expect_null(titled(plan, "Shut down the servers in Room B")->recording);
+        plan, "Shut down the cluster's servers in Room A: the other nodes and the witness do not"));
+    cr_expect_null(titled(plan, "Shut down the cluster's servers in Room B")->recording);
     plan = plan_of(INIT "sql --nodes A,B --rooms 2 | jq '(.Groups[].Resources[] | "
                         "select(.ResourceType == \"SQL Server\")).PossibleOwners = [\"A\"]'");
     cr_expect(cs_plan_leaves_out(
-        plan, "Shut down the servers in Room A: it would also hit the node that runs SQL"));
+        plan,
+        "Shut down the cluster's servers in Room A: it would also hit the node that runs SQL"));
     plan = plan_of(INIT "sql --rooms 2 --hosts 2 | jq '.NotSimulated = [{Name: \"DC\", Type: "
                         "\"Virtual Machine\"}]'");
     cr_expect(cs_plan_test(plan, "room") == NULL && cs_plan_test(plan, "host") == NULL);

@@ -101,8 +101,10 @@ static const char *data_at_risk(struct cell it)
     const char *amount = loss->most == CS_TIME_MAX ? cs_doc_fixed(it.words, CS_T_WAYS_ALL_DATA)
                          : loss->is_unknown        ? cs_doc_fixed(it.words, CS_T_WAYS_UNKNOWN)
                                                    : say_time(it.words, (double)loss->most);
-    return loss->fault == NULL ? amount
-                               : cs_say_with(it.words, amount, say_type(it.words, loss->type));
+    const char *cause = cs_failure_type_title(loss->type);
+    return loss->fault == NULL || cause == NULL
+               ? amount
+               : CS_SAID(it.words, CS_T_WAYS_LOSS_AFTER, {"text", amount}, {"name", cause});
 }
 
 static const char *single_points(struct cell it)

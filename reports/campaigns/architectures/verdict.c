@@ -35,11 +35,13 @@ const char *cs_say_so_many_targets(const struct cs_document *words, size_t count
 
 const char *cs_say_way_headline(const struct cs_document *words, const struct cs_architectures *all)
 {
-    const enum cs_fixed_text keep = all->choice->n_improvements > 0 ? CS_T_WAYS_KEEP_CHANGED
-                                                                    : CS_T_WAYS_KEEP;
+    const enum cs_fixed_text keep = all->choice->n_improvements == 1  ? CS_T_WAYS_KEEP_ONE_CHANGE
+                                    : all->choice->n_improvements > 0 ? CS_T_WAYS_KEEP_CHANGED
+                                                                      : CS_T_WAYS_KEEP;
     const char *text = CS_SAID(
         words, all->choice->is_present ? keep : CS_T_WAYS_CHOOSE,
         {"name", cs_say_way(words, all->choice)},
+        {"change", all->choice->n_improvements == 1 ? all->choice->improvements->title : ""},
         {"condition", all->is_installed ? "" : cs_doc_fixed(words, CS_T_WAYS_IF_NEW)});
     return all->choice->chance >= CS_CLEAR_CHOICE
                ? text
@@ -323,11 +325,15 @@ const char *cs_say_way_needs(const struct cs_document *words, const struct cs_wa
     const char *name = cs_doc_fixed(words, way->type->name);
     const char *purchases = cs_say_upgrades(words, way->purchases, way->n_purchases, ", ");
     const char *changes = cs_say_upgrades(words, way->improvements, way->n_improvements, "; ");
-    return cs_join(
+    const char *needs = cs_join(
         words,
         purchases == NULL ? NULL
                           : CS_SAID(words, CS_T_WAYS_NEEDS, {"name", name}, {"list", purchases}),
         " ", changes == NULL ? NULL : CS_SAID(words, CS_T_WAYS_CHANGES, {"list", changes}));
+    return cs_join(words, needs, " ",
+                   way->cannot_grow ? CS_SAID(words, CS_T_WAYS_NO_GROWTH,
+                                              {"count", cs_doc_number(words, CS_EXPRESS_CAMERAS)})
+                                    : NULL);
 }
 
 /* The reserve of the choice; else the first of another way, with all ways that have it. */
@@ -335,7 +341,8 @@ static const char *say_reserve(const struct cs_document *words, const struct cs_
 {
     const struct cs_upgrade *setting = all->choice->reserve;
     if (setting != NULL) {
-        const bool is_narrow = all->has_deciding_goal && all->choice->chances.all < 0.5;
+        const double even_odds = 0.5;
+        const bool is_narrow = all->has_deciding_goal && all->choice->chances.all < even_odds;
         return CS_SAID(words, is_narrow ? CS_T_WAYS_RESERVE_NEEDED : CS_T_WAYS_RESERVE,
                        {"text", setting->title},
                        {"list", cs_say_roughly(words->arena, all->choice->reserve_us)});
@@ -370,7 +377,15 @@ void cs_say_way_notes(const struct cs_document *words,
                       const char *notes[CS_WAY_NOTES])
 {
     const struct cs_architectures *all = comparison->architectures;
-    notes[0] = cs_join(words, cs_say_way_needs(words, all->choice), " ", say_reserve(words, all));
+    const struct cs_way *own = all->as_designed;
+    const char *needs = cs_say_way_needs(words, all->choice);
+    if (all->choice->is_present && own != NULL && own->edition != NULL &&
+        all->choice->edition != NULL && strcmp(own->edition, all->choice->edition) != 0) {
+        needs = cs_join(words, needs, " ",
+                        CS_SAID(words, CS_T_WAYS_LESSER_EDITION, {"edition", all->choice->edition},
+                                {"other", own->edition}));
+    }
+    notes[0] = cs_join(words, needs, " ", say_reserve(words, all));
     notes[1] = say_cautions(words, all);
     notes[2] = say_conversions(words, all);
     notes[3] = comparison->designs[all->choice->index]->operators;
@@ -382,5 +397,6 @@ void cs_say_way_notes(const struct cs_document *words,
                 {"name", cs_service_label(words, all->choice->service->subject)}),
         CS_SAID(words, all->is_installed ? CS_T_WAYS_BEYOND_PRESENT : CS_T_WAYS_BEYOND_SERVER,
                 {"count", cs_doc_number(words, CS_EXPRESS_CAMERAS)}),
-        cs_doc_fixed(words, CS_T_WAYS_BASIS));
+        cs_say_basis(words, (const struct cs_sizing *[]){comparison->designs[all->choice->index]},
+                     1));
 }

@@ -101,7 +101,15 @@ static void tell_advice(struct cs_document *document, const struct cs_campaign_s
     cs_doc_recommendations(document);
     for (size_t i = 0; i < advice->count && i < CS_MOST_RECOMMENDATIONS; i++) {
         cs_doc_add(document, advice->list[i].title, CS_INK_BOLD, 0);
-        cs_tell_cell(document, cs_doc_advice_effect(document, &advice->list[i], summary->n_missed));
+        const struct cs_advice *it = &advice->list[i];
+        const char *chance = it->doubt > 0 && summary->n_missed > 0 &&
+                                     it->fixes >= summary->n_missed
+                                 ? CS_SAID(document, CS_T_FRONT_HOLDS_IN,
+                                           {"cases", cs_say_cases(document, 1.0 - it->doubt)})
+                                 : NULL;
+        cs_tell_cell(
+            document,
+            cs_join(document, cs_doc_advice_effect(document, it, summary->n_missed), " ", chance));
         cs_doc_add(document, advice->list[i].drawback, CS_INK_FAINT, 0);
     }
 }

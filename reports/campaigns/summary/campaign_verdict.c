@@ -119,6 +119,14 @@ const char *cs_say_score(const struct cs_document *words, const struct cs_sizing
     return say_score(words, &score);
 }
 
+const char *cs_say_misses(const struct cs_document *words, const struct cs_sizing *sizing)
+{
+    const struct score score = find_score(sizing);
+    return score.of[CS_STANDING_MISSED] == score.by_overlaps
+               ? NULL
+               : CS_SAID(words, CS_T_FRONT_STILL_MISSES, {"text", say_score(words, &score)});
+}
+
 /* ---- The headline ---- */
 
 static enum cs_fixed_text headline_of(const struct target *target)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "reports/campaigns/summary/ranges.h"
+#include "vocabulary/software.h"
 
 enum {
     MOST_CAUSES = 4,  /* with a row of their own */
@@ -13,7 +14,8 @@ enum {
 /* A failure, or all of a kind, in both designs. */
 struct cause {
     const char *key, *title;
-    double rate; /* a year; 0: unknown */
+    const char *general_title; /* for a row of counterparts; NULL */
+    double rate;               /* a year; 0: unknown */
     double us[2];
 };
 
@@ -44,7 +46,7 @@ static struct kind find_kind(struct cs_arena *arena, const struct cs_sizing *own
             continue;
         }
         kind.exists = true;
-        kind.is_shared = kind.is_shared || cs_same_failure_in(other, process->name) != NULL;
+        kind.is_shared = kind.is_shared || cs_same_failure_in(other, process) != NULL;
         for (size_t j = 0; j < service->n_causes; j++) {
             if (strcmp(service->causes[j].name, process->name) == 0) {
                 kind.count++;
@@ -77,8 +79,10 @@ static struct cause identify(const struct cs_document *words,
                                                              services[!side], kind);
     if (own.count <= MANY_FAILURES && other.count <= MANY_FAILURES && own.partial < 2 &&
         other.partial < 2 && (own.is_shared || !other.exists)) {
-        return (struct cause){.key = cause->name,
-                              .title = cs_failure_title(arena, cause->title),
+        return (struct cause){.key = designs[0] == designs[1] ? cause->name
+                                                              : process->general_title,
+                              .title = cs_without_vendor(arena, cause->title),
+                              .general_title = process->general_title,
                               .rate = rate_of(arena, process)};
     }
     const char *title = designs[0] != designs[1]
@@ -119,11 +123,13 @@ static struct cause *find_causes(const struct cs_document *words,
             const struct cause one = identify(words, designs, services, side,
                                               &services[side]->causes[i]);
             size_t at = 0;
-            while (at < *count && !cs_is_same_failure(causes[at].key, one.key)) {
+            while (at < *count && strcmp(causes[at].key, one.key) != 0) {
                 at++;
             }
             if (at == *count) {
                 causes[(*count)++] = one;
+            } else if (one.general_title != NULL && strcmp(causes[at].title, one.title) != 0) {
+                causes[at].title = one.general_title;
             }
             causes[at].us[side] += (double)services[side]->causes[i].downtime_us;
         }

@@ -217,6 +217,8 @@ static struct cs_sizing_recommendation choose(const struct cs_document *words,
     }
     const char *costs = cs_doc_fixed(
         words, pair->comparison->prices == NULL ? CS_T_FRONT_NO_COSTS : CS_T_SIZE_NOT_BY_PRICE);
+    costs = cs_join(words, cs_say_misses(words, pair->comparison->designs[summary->choice]), " ",
+                    costs);
     bool is_in_pair = summary->choice == 0 || summary->choice == pair->rival;
     const char *against = advantages[summary->choice == 0];
     const char *letter = cs_design_letter(words->arena, summary->choice);

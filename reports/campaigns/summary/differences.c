@@ -21,10 +21,10 @@ static const struct cs_sizing_process *find_like(const struct cs_sizing *own,
                                                  const struct cs_sizing *other,
                                                  const struct cs_sizing_process *process)
 {
-    const struct cs_sizing_process *found = cs_same_failure_in(other, process->name);
+    const struct cs_sizing_process *found = cs_same_failure_in(other, process);
     for (size_t i = 0; found == NULL && i < own->n_processes; i++) {
         bool same = strcmp(own->processes[i].kind_title, process->kind_title) == 0;
-        if (same && cs_same_failure_in(other, own->processes[i].name) != NULL) {
+        if (same && cs_same_failure_in(other, &own->processes[i]) != NULL) {
             return process; /* nothing to compare */
         }
     }
@@ -224,7 +224,7 @@ static const struct cs_sizing_guess *find_widest(const struct cs_pair *pair,
             const double width = fabs(difference_at(pair, it->key, true) -
                                       difference_at(pair, it->key, false));
             if (width > *least && (but == NULL || (strcmp(but->key, it->key) != 0 &&
-                                                   !cs_is_same_failure(but->name, it->name)))) {
+                                                   strcmp(but->title, it->title) != 0))) {
                 widest = it;
                 *least = width;
             }

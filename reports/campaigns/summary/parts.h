@@ -112,6 +112,9 @@ struct cs_target_rows cs_select_targets(const struct cs_document *words,
 bool cs_have_same_targets(const struct cs_document *words, const struct cs_sizing *one,
                           const struct cs_sizing *other);
 
+/* That a chosen design is not enough; NULL: it misses no target, or only by overlaps. */
+const char *cs_say_misses(const struct cs_document *words, const struct cs_sizing *sizing);
+
 /* "1 of 3 targets missed"; "" without targets (campaign_verdict.c). */
 const char *cs_say_score(const struct cs_document *words, const struct cs_sizing *sizing);
 

@@ -141,8 +141,8 @@ static const char *say_met(const struct cs_document *words, const struct cs_sizi
 
 void cs_tell_range_legend(struct cs_document *document, bool has_line)
 {
-    cs_doc_legend(document, cs_doc_fixed(document, has_line ? CS_T_FRONT_RANGE_IS
-                                                            : CS_T_FRONT_RANGE_ALONE_IS));
+    cs_doc_legend(document,
+                  CS_SAID(document, CS_T_FRONT_RANGE_IS, {"count", has_line ? "1" : "0"}));
 }
 
 void cs_tell_ranges(struct cs_document *document, const struct cs_range_row *rows, size_t count)

@@ -91,7 +91,7 @@ void cs_pdf_paragraph(struct cs_pdf *pdf, const struct cs_pdf_words *words)
     row.above = is_caption ? 4 : 0;
     row.line_from = is_caption ? 0 : -1;
     row.tag = "P";
-    row.keeps = pdf->n_waiting > 0; /* it introduces what is below its heading */
+    row.keeps = pdf->n_waiting > 0 || g_str_has_suffix(words->text, ":"); /* an introduction */
     cs_pdf_add(pdf, &row);
 }
 
@@ -101,7 +101,7 @@ void cs_pdf_list(struct cs_pdf *pdf, const struct cs_pdf_words *items, size_t co
         struct cs_pdf_row row = one_cell(pdf, CS_FACE_BODY, &items[i], CS_PDF_SHAPE);
         row.cells[0].has_shape = true;
         row.cells[0].tag = "LBody";
-        row.before = 3;
+        row.before = pdf->is_tight ? 1 : 3;
         row.opens = i == 0 ? "L" : NULL;
         row.tag = "LI";
         cs_pdf_add(pdf, &row);

@@ -305,9 +305,7 @@ static void set_gauge(const struct cs_pdf_table *table, size_t number, struct cs
 static struct cs_pdf_row body_row(struct cs_pdf *pdf, const struct cs_pdf_table *table,
                                   size_t first, const struct shape *shape)
 {
-    const double above = (pdf->is_brief ? pdf->is_dense : pdf->is_tight) ? 1.6
-                         : pdf->is_brief                                 ? 2.7
-                                                                         : 2.2;
+    const double above = pdf->is_brief ? (pdf->is_dense ? 1.6 : 2.7) : (pdf->is_tight ? 1.2 : 2.2);
     struct cs_pdf_row row = cs_pdf_row(table->n_columns);
     for (size_t i = 0; i < table->n_columns; i++) {
         struct cs_pdf_cell *cell = &row.cells[i];

@@ -604,7 +604,12 @@ static int draw_legend(const struct diagram *diagram, int y)
     return y;
 }
 
-/* What the earlier design lacks, and has no box to say so. */
+static bool has_direct_cable(const struct cs_story *story)
+{
+    return story->pair != NULL && cs_pair_setting(story, "SecondHeartbeatNetwork") != 0;
+}
+
+/* What has no box: the parts that the earlier design lacks, and a pair's own cable. */
 static void note_new_parts(struct diagram *diagram, bool has_places)
 {
     const struct cs_story *story = diagram->story;
@@ -618,6 +623,14 @@ static void note_new_parts(struct diagram *diagram, bool has_places)
             cs_brief_is_new(&diagram->marks, told->id)) {
             cs_text_puts(&names, names.length == 0 ? "" : ", ");
             cs_story_who(story, told->id, &names);
+        }
+    }
+    if (has_direct_cable(story)) {
+        const char *cable = diagram->language->texts[CS_T_DIAGRAM_CABLE];
+        if (diagram->marks.earlier == NULL || has_direct_cable(diagram->marks.earlier)) {
+            add_note(diagram, cable);
+        } else {
+            cs_text_printf(&names, "%s%s", names.length == 0 ? "" : ", ", cable);
         }
     }
     if (names.length > 0) {

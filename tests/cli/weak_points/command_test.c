@@ -68,7 +68,7 @@ Test(weak_points, targets_that_are_not_judged_are_named)
     expect(DESIGN QUICK " --target 'App=maintenance 1s' --require-targets", 2,
            "no target for an outage after a failure");
     expect(QUICK " --target App=1000d --target App=99% --quiet --width 200 --report w.xml", 0,
-           "Not checked: availability of App.");
+           "Not checked: yearly availability of App.");
     expect("cat w.xml", 0, "name=\"Targets not checked\" tests=\"1\"");
 }
 

@@ -41,8 +41,8 @@ Test(weak_remedies, identical_servers_are_named_and_counted_one_by_one)
 Test(weak_remedies, workstations_are_not_called_servers)
 {
     expect(INIT "--sites 2 --control-room A,B >o\n" QUICK " --details >o\n"
-                "grep -o 'Log in on \\(both\\|1 of 2\\) [a-z]*' o | sort -u",
-           0, "Log in on 1 of 2 workstations\nLog in on both workstations\n");
+                "grep -o 'Log in at \\(both\\|1 of 2\\) [a-z]*' o | sort -u",
+           0, "Log in at 1 of 2 workstations\nLog in at both workstations\n");
 }
 
 /* Live video ends when the token expires, after 2 to 4 hours. A repair after 3 hours comes too late
