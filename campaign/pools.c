@@ -172,8 +172,10 @@ static const char *name_pool(const struct finder *f, const struct cs_server_pool
                                pool->n_classes == 0 ? "each" : "average", count, noun);
     }
     if (count <= MOST_NAMED) {
-        return cs_arena_printf(f->arena, "%s on %s%s%s", type->name, machine_of(f, members[0]),
-                               count > 1 ? " or " : "", count > 1 ? machine_of(f, members[1]) : "");
+        return cs_arena_printf(f->arena, "%s %s %s%s%s", type->name,
+                               strcmp(pool->machine, "workstation") == 0 ? "at" : "on",
+                               machine_of(f, members[0]), count > 1 ? " or " : "",
+                               count > 1 ? machine_of(f, members[1]) : "");
     }
     bool has = false;
     int domain = domain_of_class(f, pool);

@@ -12,6 +12,7 @@
 #include "cli/warnings.h"
 #include "reports/campaigns/sizing_report.h"
 #include "study/years/comparison.h"
+#include "study/years/rare_misses.h"
 
 enum { PARAMETERS_MOST = 2, VALUES_MOST = 100, STEPS_MOST = 1000 };
 
@@ -131,11 +132,10 @@ static bool read_parameters(const struct cs_args *args, struct parameter *parame
 
 /* ---- The campaigns ---- */
 
-/* Loads the design with this step's values; NULL after messages. */
-static const struct cs_scenario *load_step(const struct cs_args *args,
-                                           const struct cs_source *source,
-                                           const struct parameter *parameters,
-                                           const struct cs_sizing_step *step, int *status)
+/* The source with this step's values. */
+static const struct cs_source *source_of(const struct cs_args *args, const struct cs_source *source,
+                                         const struct cs_sizing_sweep *sweep,
+                                         const struct cs_sizing_step *step)
 {
     struct cs_load_options options = *cs_source_options(source);
     const char **sets = CS_NEW_ARRAY(args->arena, const char *, options.n_sets + PARAMETERS_MOST);
@@ -147,18 +147,17 @@ static const struct cs_scenario *load_step(const struct cs_args *args,
     /* Rates come first, so that they mean the same part in every step, whatever else varies. */
     for (int pass = 0; pass < 2; pass++) {
         for (size_t i = 0; i < PARAMETERS_MOST && step->values[i] != NULL; i++) {
-            bool is_rate = strncmp(parameters[i].path, "Failures", strlen("Failures")) == 0;
+            bool is_rate = strncmp(sweep->paths[i], "Failures", strlen("Failures")) == 0;
             if (is_rate == (pass == 0)) {
                 places[options.n_sets] = "--vary";
-                sets[options.n_sets++] = cs_arena_printf(args->arena, "%s=%s", parameters[i].path,
+                sets[options.n_sets++] = cs_arena_printf(args->arena, "%s=%s", sweep->paths[i],
                                                          step->values[i]);
             }
         }
     }
     options.sets = sets;
     options.set_places = places;
-    return cs_load_for_years(args->arena, cs_source_with_options(args->arena, source, &options),
-                             status);
+    return cs_source_with_options(args->arena, source, &options);
 }
 
 /* All are loaded before the first is run: no mistake in the last one comes up after an hour. */
@@ -174,7 +173,7 @@ static const struct cs_scenario **load_all(const struct cs_args *args,
         struct cs_sizing_step *step = &sweep->steps[i];
         step->values[0] = parameters[0].values[i / second];
         step->values[1] = parameters[1].count == 0 ? NULL : parameters[1].values[i % second];
-        scenarios[i] = load_step(args, source, parameters, step, status);
+        scenarios[i] = cs_load_for_years(args->arena, source_of(args, source, sweep, step), status);
         if (scenarios[i] == NULL) {
             return NULL;
         }
@@ -184,7 +183,8 @@ static const struct cs_scenario **load_all(const struct cs_args *args,
 
 /* Runs one of them, or what is left of it: each has a checkpoint of its own. Returns an exit
  * status, after messages; `step` has no sizing when not one replication was complete. */
-static int run_step(const struct cs_args *args, struct cs_years *years, struct cs_sizing_step *step)
+static int run_step(const struct cs_args *args, const struct cs_source *source,
+                    struct cs_years *years, struct cs_sizing_step *step)
 {
     bool agree = true;
     int status = cs_parts_resume(args, years);
@@ -202,6 +202,10 @@ static int run_step(const struct cs_args *args, struct cs_years *years, struct c
     if (sizing != NULL) {
         sizing->command = cs_years_command(args, args->arena);
         step->sizing = sizing;
+        years->interrupted = years->interrupted ||
+                             (cs_source_is_regular(source) &&
+                              !cs_rare_misses_explain(source, CS_NO_CHANGES, years->scenario,
+                                                      &years->plan->workers, sizing));
     }
     return cs_worse(status, cs_status_of_years(sizing, years->interrupted, agree));
 }
@@ -227,7 +231,8 @@ static int run_all(const struct cs_args *args, const struct cs_source *source,
             cs_parts_identify(&all[i], args, source);
             own.checkpoint = cs_arena_printf(args->arena, "%s.%zu", plan->checkpoint, i + 1);
         }
-        int status = run_step(args, &all[i], &sweep->steps[i]);
+        int status = run_step(args, source_of(args, source, sweep, &sweep->steps[i]), &all[i],
+                              &sweep->steps[i]);
         worst = cs_worse(worst, status);
         if (!has_run(status)) {
             sweep->n_steps = sweep->steps[i].sizing != NULL ? i + 1 : i;

@@ -25,12 +25,6 @@ const char *cs_say_other_architecture(const struct cs_assessment_summary *summar
                                            : cs_doc_fixed(summary->words, CS_T_WAYS_IF_NEW)});
 }
 
-static const char *say_total(const struct cs_document *words, const struct cs_price *price)
-{
-    return price->text == NULL && price->purchases == 0 ? cs_doc_fixed(words, CS_T_BUY_NOTHING)
-                                                        : cs_say_price(words, price);
-}
-
 static const char *say_headline(const struct cs_document *words,
                                 const struct cs_assessment *assessment)
 {
@@ -39,36 +33,8 @@ static const char *say_headline(const struct cs_document *words,
     return CS_SAID(words, reasons[other->reason].headline,
                    {"name", cs_doc_sentence(words, cs_say_way(words, &other->way))},
                    {"targets", cs_say_so_many_targets(words, met, cs_count_targets(assessment))},
-                   {"price", say_total(words, &other->way.price)},
-                   {"other", say_total(words, &other->present.price)});
-}
-
-struct cs_alternative cs_other_architecture_row(const struct cs_assessment_summary *summary)
-{
-    const struct cs_document *words = summary->words;
-    const struct cs_other_architecture *other = summary->assessment->architecture;
-    const struct cs_way *way = &other->way;
-    const char *with = cs_join(
-        words,
-        cs_same_text(way->edition, other->present.edition)
-            ? NULL
-            : CS_SAID(words, CS_T_WAYS_OTHER_EDITION, {"edition", way->edition}),
-        " and ",
-        way->n_improvements == 0 ? NULL
-                                 : CS_SAID(words, CS_T_ASSESS_CHANGES,
-                                           {"count", cs_doc_number(words, way->n_improvements)}));
-    const char *title = CS_SAID(words, CS_T_WAYS_OTHER_INSTEAD,
-                                {"name", cs_doc_sentence(words, cs_say_way(words, way))});
-    return (struct cs_alternative){
-        with == NULL ? title : CS_SAID(words, CS_T_TASKS_WITH, {"text", title}, {"list", with}),
-        cs_say_met(summary, other->way.standings),
-        CS_SAID(words,
-                other->changes_edition ? CS_T_WAYS_OTHER_AGAINST_EDITION : CS_T_WAYS_OTHER_AGAINST,
-                {"design",
-                 cs_doc_fixed(words, summary->assessment->n_steps > 0 ? CS_T_WAYS_OWN_CHANGED
-                                                                      : CS_T_WAYS_OWN_DESIGN)},
-                {"edition", other->present.edition}, {"price", say_total(words, &other->way.price)},
-                {"other", say_total(words, &other->present.price)})};
+                   {"price", cs_say_price(words, &other->way.price)},
+                   {"other", cs_say_price(words, &other->present.price)});
 }
 
 static const char *say_risks(const struct cs_document *words,
@@ -83,13 +49,48 @@ static const char *say_risks(const struct cs_document *words,
     return cs_join(words, text, " ", cs_say_way_chances(words, way, assessment->n_goals));
 }
 
-const char *cs_say_other_risks(const struct cs_assessment_summary *summary)
+static const char *say_present(const struct cs_document *words,
+                               const struct cs_assessment *assessment)
 {
-    const struct cs_document *words = summary->words;
-    const char *title = cs_doc_fixed(words, summary->assessment->architecture->way.type->title);
-    const char *risks = say_risks(words, summary->assessment);
-    return risks == NULL ? NULL
-                         : CS_SAID(words, CS_T_WAYS_TITLED, {"name", title}, {"value", risks});
+    return cs_doc_fixed(words,
+                        assessment->n_steps > 0 ? CS_T_WAYS_OTHER_PRESENT : CS_T_ASSESS_BEFORE);
+}
+
+static void add_total(const struct cs_assessment_layout *layout, const char *title,
+                      const struct cs_way *way)
+{
+    struct cs_document *document = layout->document;
+    cs_tell_cell(document, title);
+    cs_tell_cell(document, way->edition);
+    cs_tell_cell(document, cs_say_price(document, &way->price));
+    cs_tell_cell(document, cs_say_met(layout->summary, way->standings));
+}
+
+void cs_assessment_add_totals(const struct cs_assessment_layout *layout)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_assessment *assessment = layout->summary->assessment;
+    const struct cs_other_architecture *other = assessment->architecture;
+    const struct cs_way *way = &other->way;
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, other->is_installed ? CS_T_WAYS_FROM_PRESENT : CS_T_WAYS_BUILT_NEW),
+         CS_ALIGN_START, 3},
+        {cs_doc_fixed(document, CS_T_WAYS_ROW_EDITION), CS_ALIGN_START, 0},
+        {cs_doc_fixed(document, CS_T_ASSESS_COST), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_WAYS_ROW_TARGETS), CS_ALIGN_END, 0}};
+    const char *title = cs_doc_fixed(document, way->type->title);
+    const char *risks = say_risks(document, assessment);
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    add_total(layout, say_present(document, assessment), &other->present);
+    add_total(
+        layout,
+        way->n_improvements == 0
+            ? title
+            : CS_SAID(document, CS_T_TASKS_WITH, {"text", title},
+                      {"list", cs_say_counted(document, way->n_improvements, CS_T_ASSESS_CHANGES)}),
+        way);
+    cs_tell_optional(document, CS_INK_PLAIN,
+                     risks == NULL ? NULL : cs_join(document, title, ": ", risks));
 }
 
 void cs_assessment_add_architecture(const struct cs_assessment_layout *layout)
@@ -103,9 +104,7 @@ void cs_assessment_add_architecture(const struct cs_assessment_layout *layout)
     const struct cs_combination *present = assessment->after.combination;
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, 1},
-        {cs_doc_fixed(document,
-                      assessment->n_steps > 0 ? CS_T_WAYS_OTHER_PRESENT : CS_T_ASSESS_BEFORE),
-         CS_ALIGN_START, 1},
+        {say_present(document, assessment), CS_ALIGN_START, 1},
         {cs_doc_fixed(document, way->type->title), CS_ALIGN_START, 1}};
     cs_doc_section(document, "architecture", CS_T_WAYS_OTHER);
     cs_doc_text(document, CS_INK_PLAIN, cs_say_way_description(document, way));
@@ -120,9 +119,6 @@ void cs_assessment_add_architecture(const struct cs_assessment_layout *layout)
     cs_tell_cell(document, cs_doc_fixed(document, CS_T_WAYS_PARTS));
     cs_tell_cell(document, cs_say_way_parts(document, &assessment->architecture->present));
     cs_tell_cell(document, cs_say_way_parts(document, way));
-    cs_tell_cell(document, cs_doc_fixed(document, CS_T_ASSESS_COST));
-    cs_tell_cell(document, say_total(document, &assessment->architecture->present.price));
-    cs_tell_cell(document, say_total(document, &way->price));
     if (cs_has_appendix(document->cover)) {
         cs_tell_way_diagram(document, way);
     }

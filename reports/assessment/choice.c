@@ -182,20 +182,17 @@ static void add_alternative(struct cs_assessment_summary *summary,
         title, cs_say_met(summary, other->standings), cs_say_price(words, &other->price)};
 }
 
-/* Those that meet another target, those for more money, and another architecture. */
+/* Those that meet another target, and those for more money. */
 static void select_alternatives(struct cs_assessment_summary *summary)
 {
     const struct cs_assessment *assessment = summary->assessment;
     summary->alternatives = CS_NEW_ARRAY(summary->words->arena, struct cs_alternative,
-                                         assessment->n_goals + 3);
+                                         assessment->n_goals + 2);
     for (size_t g = 0; assessment->instead != NULL && g < assessment->n_goals; g++) {
         add_alternative(summary, assessment->instead[g]);
     }
     add_alternative(summary, assessment->next.combination);
     add_alternative(summary, assessment->unlimited.combination);
-    if (assessment->architecture != NULL) {
-        summary->alternatives[summary->n_alternatives++] = cs_other_architecture_row(summary);
-    }
 }
 
 static const char *say_budget(const struct cs_assessment_summary *summary)

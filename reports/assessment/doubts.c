@@ -31,8 +31,7 @@ static const char *say_chances(const struct cs_assessment_summary *summary)
         const struct cs_goal *goal = &assessment->goals[g];
         const double chance = assessment->after.chances.each[g];
         if (cs_is_open(chance) || (goal->kind == CS_GOAL_AVAILABILITY &&
-                                   (assessment->after.chances.all >= CS_NEARLY_ALL ||
-                                    cs_is_met_uncertainly(assessment)))) {
+                                   assessment->after.chances.all >= CS_NEARLY_ALL)) {
             cs_short_list_add(words, &list,
                               CS_SAID(words, CS_T_ASSESS_CHANCE_OF,
                                       {"name", summary->subjects[goal->subject].in_text},

@@ -17,19 +17,6 @@ const char *cs_say_counted(const struct cs_document *words, size_t count, enum c
     return CS_SAID(words, text, {"count", cs_say_whole(words->arena, count)});
 }
 
-const char *cs_say_price(const struct cs_document *words, const struct cs_price *price)
-{
-    if (price->text != NULL) {
-        return price->unpriced == 0
-                   ? price->text
-                   : CS_SAID(words, CS_T_ASSESS_PARTLY_PRICED, {"price", price->text},
-                             {"count", cs_doc_number(words, (size_t)price->unpriced)});
-    }
-    return price->purchases == 0
-               ? cs_doc_fixed(words, CS_T_ADVICE_NO_PURCHASE)
-               : cs_say_counted(words, (size_t)price->purchases, CS_T_ASSESS_PURCHASES);
-}
-
 const char *cs_say_amount(const struct cs_document *words, const struct cs_price *amount)
 {
     return amount->text != NULL ? amount->text : cs_doc_number(words, 0);

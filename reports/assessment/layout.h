@@ -71,6 +71,9 @@ CS_MUST_USE bool cs_assessment_chart_draw(const struct cs_assessment_summary *su
                                           const struct cs_report_tools *tools, struct cs_text *out,
                                           struct cs_text *why);
 
+/* The cost of another architecture beside that of the design, and its risks; there must be one. */
+void cs_assessment_add_totals(const struct cs_assessment_layout *layout);
+
 /* Whether recording is among the subjects. If not, the worst single failure that stops it even
  * with the changes, as sentences; else NULL. */
 bool cs_assesses_recording(const struct cs_assessment *assessment);

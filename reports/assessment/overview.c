@@ -61,9 +61,8 @@ static void add_alternatives(const struct cs_assessment_layout *layout)
     const bool has_targets = summary->goals.count > 0;
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_ASSESS_ALTERNATIVE), CS_ALIGN_START, 3},
-        {cs_doc_fixed(document, CS_T_ASSESS_COST), CS_ALIGN_START, 2},
-        {cs_doc_fixed(document, CS_T_WAYS_ROW_TARGETS), CS_ALIGN_START, 0}};
-    cs_doc_section(document, "alternatives", CS_T_ASSESS_ALTERNATIVES);
+        {cs_doc_fixed(document, CS_T_ASSESS_COST), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_WAYS_ROW_TARGETS), CS_ALIGN_END, 0}};
     cs_doc_table(document, NULL, columns, CS_LEN(columns) - !has_targets);
     for (size_t i = 0; i < summary->n_alternatives; i++) {
         cs_tell_cell(document, summary->alternatives[i].title);
@@ -72,9 +71,7 @@ static void add_alternatives(const struct cs_assessment_layout *layout)
             cs_tell_cell(document, summary->alternatives[i].met);
         }
     }
-    if (summary->assessment->architecture != NULL) {
-        cs_tell_optional(document, CS_INK_PLAIN, cs_say_other_risks(summary));
-    }
+    cs_doc_gap(document);
 }
 
 void cs_assessment_add_overview(const struct cs_assessment_layout *layout)
@@ -90,8 +87,14 @@ void cs_assessment_add_overview(const struct cs_assessment_layout *layout)
     if (summary->assessment->n_steps > 0) {
         add_changes(layout);
     }
+    if (summary->n_alternatives > 0 || summary->assessment->architecture != NULL) {
+        cs_doc_section(document, "alternatives", CS_T_ASSESS_ALTERNATIVES);
+    }
     if (summary->n_alternatives > 0) {
         add_alternatives(layout);
+    }
+    if (summary->assessment->architecture != NULL) {
+        cs_assessment_add_totals(layout);
     }
     cs_doc_section(document, "risks", CS_T_ASSESS_RISKS);
     cs_tell_optional(document, CS_INK_PLAIN,

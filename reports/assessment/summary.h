@@ -6,8 +6,7 @@
 #define CS_ASSESSMENT_SUMMARY_H
 
 #include "reports/assessment/report.h"
-#include "reports/campaigns/summary/parts.h"
-#include "reports/campaigns/summary/ranges.h"
+#include "reports/campaigns/architectures/words.h"
 #include "study/weak_points/result.h"
 
 enum { CS_BEFORE, CS_AFTER, CS_BOTH };
@@ -113,9 +112,6 @@ const char *cs_say_downtime(const struct cs_document *words, const struct cs_est
  * the summary's `robustness`. */
 bool cs_is_met_uncertainly(const struct cs_assessment *assessment);
 
-/* "no purchase", "EUR 6,000", "2 purchases" */
-const char *cs_say_price(const struct cs_document *words, const struct cs_price *price);
-
 /* A text whose only hole is {count}. */
 const char *cs_say_counted(const struct cs_document *words, size_t count, enum cs_fixed_text text);
 
@@ -213,9 +209,5 @@ const struct cs_range_row *cs_assessment_range_rows(const struct cs_assessment_s
 
 /* architecture.c: that another one is worth a look; NULL: none is. */
 const char *cs_say_other_architecture(const struct cs_assessment_summary *summary);
-
-/* It as an alternative, and what to know before choosing it; there must be one. */
-struct cs_alternative cs_other_architecture_row(const struct cs_assessment_summary *summary);
-const char *cs_say_other_risks(const struct cs_assessment_summary *summary);
 
 #endif

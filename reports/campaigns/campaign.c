@@ -4,6 +4,7 @@
 #include "reports/campaigns/summary/layout.h"
 #include "reports/campaigns/summary/parts.h"
 #include "reports/document/advice.h"
+#include "reports/language/names.h"
 #include "vocabulary/software.h"
 
 const char *cs_sizing_name(const struct cs_document *document, const char *subject)
@@ -109,13 +110,24 @@ const struct cs_sizing_process *cs_same_failure_in(const struct cs_sizing *sizin
     return found;
 }
 
+const char *cs_say_input(const struct cs_document *document, const char *title, const char *name,
+                         bool of_repair)
+{
+    static const enum cs_fixed_text texts[2][2] = {{CS_T_FRONT_OWN_OFTEN, CS_T_FRONT_OWN_LONG},
+                                                   {CS_T_FRONT_BETWEEN, CS_T_FRONT_REPAIR_AFTER}};
+    struct cs_arena *arena = document->arena;
+    const char *part = strstr(title, " (");
+    const char *kind = part == NULL ? title : cs_arena_text(arena, title, (size_t)(part - title));
+    const char *plural = strcmp(title, name) == 0 ? kind : cs_plural_of(arena, kind);
+    return cs_without_vendor(arena, CS_SAID(document, texts[plural != kind][of_repair],
+                                            {"name", cs_join(document, plural, "", part)}));
+}
+
 const char *cs_say_guess(const struct cs_document *document, const struct cs_sizing_guess *guess)
 {
     return guess->about == CS_GUESS_TAKEOVER
                ? guess->title
-               : CS_SAID(document,
-                         guess->about == CS_GUESS_REPAIR ? CS_T_SIZE_HOW_LONG : CS_T_SIZE_HOW_OFTEN,
-                         {"name", cs_without_vendor(document->arena, guess->title)});
+               : cs_say_input(document, guess->title, guess->name, guess->about == CS_GUESS_REPAIR);
 }
 
 /* ---- The whole ---- */

@@ -41,6 +41,12 @@ static const char *say_path(const struct cs_document *document, const struct cs_
     return often != NULL ? often : lasts != NULL ? lasts : path;
 }
 
+const char *cs_sweep_value(const struct cs_document *document, const struct cs_sizing_sweep *sweep,
+                           const struct cs_sizing_step *step)
+{
+    return sweep->paths[1] == NULL ? step->values[0] : cs_sweep_setting(document, sweep, step);
+}
+
 const char *cs_sweep_setting(const struct cs_document *document,
                              const struct cs_sizing_sweep *sweep, const struct cs_sizing_step *step)
 {
@@ -217,15 +223,11 @@ struct cs_document *cs_tell_sweep(struct cs_arena *arena, const struct cs_sizing
     }
     cs_tell_sweep_verdict(document, summary);
     if (wish->detail == CS_DETAIL_QUIET || summary->name == NULL) {
+        cs_tell_target_rows(document, &summary->targets, NULL);
         return document;
     }
     cs_tell_sweep_summary(document, summary);
-    const struct cs_sizing **sizings = CS_NEW_ARRAY(arena, const struct cs_sizing *,
-                                                    sweep->n_steps);
-    for (size_t i = 0; i < sweep->n_steps; i++) {
-        sizings[i] = sweep->steps[i].sizing;
-    }
-    cs_doc_text(document, CS_INK_FAINT, cs_say_basis(document, sizings, sweep->n_steps));
+    const struct cs_sizing *const *sizings = summary->sizings;
     if (cs_end_first_screen(document)) {
         return document;
     }

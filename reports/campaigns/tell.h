@@ -86,6 +86,11 @@ void cs_tell_origin(struct cs_document *document, const struct cs_sizing_process
 /* "how often StorageFailure happens" */
 const char *cs_say_guess(const struct cs_document *document, const struct cs_sizing_guess *guess);
 
+/* The same for the rate or repair time of any failure. One of the user's has its `name` as `title`.
+ */
+const char *cs_say_input(const struct cs_document *document, const char *title, const char *name,
+                         bool of_repair);
+
 /* The paths of a sweep: "A and B". */
 const char *cs_sweep_paths(const struct cs_document *document, const struct cs_sizing_sweep *sweep);
 
@@ -170,10 +175,6 @@ void cs_tell_targets(struct cs_document *document, const struct cs_sizing *const
 /* The step's value, or the settings of both parameters. */
 const char *cs_sweep_value(const struct cs_document *document, const struct cs_sizing_sweep *sweep,
                            const struct cs_sizing_step *step);
-
-/* With which values the targets of the service are met. */
-void cs_tell_sweep_target(struct cs_document *document, const struct cs_sizing_sweep *sweep,
-                          const char *subject);
 
 /* "-47m": a difference with its sign, in whole units; "0" for less than half of one. */
 const char *cs_say_change(const struct cs_document *document, double us, int64_t unit);

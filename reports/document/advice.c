@@ -3,22 +3,26 @@
 #include "reports/document/document.h"
 #include "reports/language/numbers.h"
 
-const char *cs_advice_cost(struct cs_arena *arena, const struct cs_language *language,
-                           const struct cs_advice *advice)
+const char *cs_say_cost(struct cs_arena *arena, const struct cs_language *language,
+                        const char *amount, int purchases, int unpriced)
 {
-    if (advice->price != NULL) {
-        return advice->price;
+    if (amount != NULL && unpriced == 0) {
+        return amount;
     }
-    return CS_FILLED(arena, language,
-                     advice->purchases == 0 ? CS_T_ADVICE_NO_PURCHASE : CS_T_ASSESS_PURCHASES,
-                     {"count", cs_say_whole(arena, (uint64_t)advice->purchases)});
+    return CS_FILLED(
+        arena, language,
+        amount != NULL  ? CS_T_ASSESS_PARTLY_PRICED
+        : purchases > 0 ? CS_T_ASSESS_PURCHASES
+                        : CS_T_ADVICE_NO_PURCHASE,
+        {"price", amount},
+        {"count", cs_say_whole(arena, (uint64_t)(amount != NULL ? unpriced : purchases))});
 }
 
 const char *cs_advice_with_cost(struct cs_arena *arena, const struct cs_language *language,
                                 const char *title, const struct cs_advice *advice)
 {
     return CS_FILLED(arena, language, CS_T_WAYS_WITH, {"text", title},
-                     {"detail", cs_advice_cost(arena, language, advice)});
+                     {"detail", cs_say_cost(arena, language, advice->price, advice->purchases, 0)});
 }
 
 const char *cs_advice_drawbacks(struct cs_arena *arena, const struct cs_advice *advice)

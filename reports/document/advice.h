@@ -8,9 +8,10 @@ struct cs_arena;
 struct cs_document;
 struct cs_language;
 
-/* "EUR 6,000"; without a price "2 purchases" or "no purchase". The texts are the arena's. */
-const char *cs_advice_cost(struct cs_arena *arena, const struct cs_language *language,
-                           const struct cs_advice *advice);
+/* "EUR 6,000", "EUR 6,000 + 1 unpriced"; without an `amount` (NULL) "2 purchases" or "no purchase".
+ * The texts are the arena's. */
+const char *cs_say_cost(struct cs_arena *arena, const struct cs_language *language,
+                        const char *amount, int purchases, int unpriced);
 const char *cs_advice_with_cost(struct cs_arena *arena, const struct cs_language *language,
                                 const char *title, const struct cs_advice *advice);
 

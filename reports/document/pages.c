@@ -134,31 +134,10 @@ static bool is_first_page_crowded(const struct cs_summary *summary)
     return has_domains || summary->services.n_main + 2 * paragraphs > MOST_LINES;
 }
 
-/* Nobody may plan by the outage of a run that Windows does not allow. */
-static void add_headline(struct cs_document *document, const struct cs_summary *summary)
-{
-    const struct cs_report *report = document->report;
-    const struct cs_advice_list *advice = report->advice;
-    bool is_what_if = false;
-    for (size_t i = 0; i < report->notices->count; i++) {
-        is_what_if = is_what_if || report->notices->list[i].kind == CS_NOTICE_NO_COMMAND;
-    }
-    if (is_what_if && summary->headline == summary->impact && advice != NULL && advice->count > 0 &&
-        advice->list->kind == CS_ADVICE_PROCEDURE) {
-        cs_doc_headline(document, CS_INK_BOLD,
-                        FILLED(document, CS_T_LEAD_PROCEDURE,
-                               {"span", cs_doc_span(report, advice->list->after)}),
-                        FILLED(document, CS_T_LEAD_WHAT_IF, {"headline", summary->headline},
-                               {"text", summary->sentence}));
-        return;
-    }
-    cs_doc_headline(document, CS_INK_BOLD, summary->headline,
-                    summary->sentence[0] == '\0' ? NULL : summary->sentence);
-}
-
 static void add_first_page(struct cs_document *document, const struct cs_summary *summary)
 {
-    add_headline(document, summary);
+    cs_doc_headline(document, CS_INK_BOLD, summary->headline,
+                    summary->sentence[0] == '\0' ? NULL : summary->sentence);
     add_services(document, summary);
     cs_doc_failures(document, "");
     cs_doc_cautions(document, summary, false);

@@ -60,6 +60,11 @@ static void say_verdict(struct cs_document *document, const struct cs_summary *s
         cs_doc_text(document, CS_INK_DOUBT,
                     FILLED(document, CS_T_SENTENCE, {"text", summary->problem}));
     }
+    if (summary->headline == summary->procedure) {
+        cs_doc_headline(document, CS_INK_BOLD, summary->headline, summary->sentence);
+        cs_doc_cautions(document, summary, true);
+        return;
+    }
     cs_doc_text(document, summary->tone == CS_INK_GOOD ? CS_INK_GOOD : CS_INK_BOLD,
                 summary->impact);
     if (summary->explanation[0] != '\0') {
@@ -110,7 +115,8 @@ static void say_advice(struct cs_document *document, const struct cs_summary *su
         return;
     }
     const struct cs_advice *measure = to_measure(advice);
-    const char *cost = cs_advice_cost(document->arena, document->cover->language, advice->list);
+    const char *cost = cs_say_cost(document->arena, document->cover->language, advice->list->price,
+                                   advice->list->purchases, 0);
     if (advice->list[0].saved > 0) {
         struct cs_advice best = advice->list[0];
         size_t missed = cs_targets_missed_here(summary->services.targets);

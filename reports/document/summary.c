@@ -6,6 +6,7 @@
 #include "outcome/delays.h"
 #include "outcome/index.h"
 #include "outcome/partial.h"
+#include "reports/document/advice.h"
 #include "reports/document/summary_harms.h"
 #include "reports/document/summary_quorum.h"
 #include "reports/language/outcome/pair.h"
@@ -688,10 +689,6 @@ static const char *explanation_of(const struct cs_summary *summary)
     }
     say(&text, summary->pool.delay);
     say(&text, summary->cameras.text);
-    const struct cs_summary_row *earlier = cs_harm_row(&summary->services, CS_HARM_TO_RECORDINGS);
-    if (earlier != NULL && !cs_served_is_down(earlier->served)) { /* else the ending has it */
-        say(&text, cs_harm_sentence(report, earlier));
-    }
     const char *others = other_workstations(summary);
     say(&text, others != NULL && strstr(summary->impact, others) == NULL ? others : NULL);
     say_late_video(summary, &text);
@@ -965,6 +962,20 @@ static const char *verdict_of(const struct cs_report *report,
     return is_clear ? verdict : FILLED(report, CS_T_TARGETS_NONE_FOR_DATA, {"verdict", verdict});
 }
 
+/* Nobody may plan by the outage of a run that Windows does not allow. */
+static const char *procedure_of(const struct cs_report *report)
+{
+    const struct cs_advice_list *advice = report->advice;
+    for (size_t i = 0; advice != NULL && advice->count > 0 && i < report->notices->count; i++) {
+        if (report->notices->list[i].kind == CS_NOTICE_NO_COMMAND &&
+            advice->list->kind == CS_ADVICE_PROCEDURE) {
+            return FILLED(report, CS_T_LEAD_PROCEDURE,
+                          {"span", cs_doc_span(report, advice->list->after)});
+        }
+    }
+    return NULL;
+}
+
 static void set_headline(struct cs_summary *summary)
 {
     bool misses = summary->missed[0] != '\0';
@@ -978,6 +989,11 @@ static void set_headline(struct cs_summary *summary)
     if (summary->loss != NULL) {
         say(&text, summary->headline);
         summary->headline = summary->loss;
+    }
+    if (summary->procedure != NULL && summary->headline == summary->impact) {
+        say(&text, fixed(summary->report, CS_T_LEAD_WHAT_IF));
+        say(&text, summary->impact);
+        summary->headline = summary->procedure;
     }
     say(&text, loses_data ? NULL : summary->missed);
     say(&text, leads ? summary->impact : problem);
@@ -1022,6 +1038,7 @@ const struct cs_summary *cs_summary_make(const struct cs_report *report)
     find_statements(summary);
     find_moment(summary);
     summary->impact = impact_of(summary);
+    summary->procedure = procedure_of(report);
     summary->explanation = cs_without_vendor(report->story->arena, explanation_of(summary));
     cs_summary_tell_quorum(summary);
     summary->verdict = verdict_of(report, &summary->services);

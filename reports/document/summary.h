@@ -195,6 +195,7 @@ struct cs_summary {
     const char *loss;                /* "Data loss: 36 min of Books, …"; NULL: none */
     const char *problem;     /* what failed besides targets, or is undecided; NULL: nothing */
     const char *impact;      /* "Nobody can log in for 33 min. Recording continues." */
+    const char *procedure;   /* what to plan for, if Windows does not allow the run; else NULL */
     const char *explanation; /* the triggers, the delays and the ending; "": nothing */
     const char *missed;      /* the most important missed target, without a full stop; "": none */
     /* The impact, unless something matters more, such as a violated rule or lost data; and the rest

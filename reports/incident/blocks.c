@@ -194,7 +194,9 @@ void cs_incident_add_certainty(const struct cs_incident_layout *layout)
     struct cs_document *document = layout->document;
     const struct cs_incident_summary *summary = layout->summary;
     cs_doc_section(document, "evidence", CS_T_INCIDENT_EVIDENCE);
-    add_statements(document, CS_T_INCIDENT_SEEN, CS_T_INCIDENT_SEEN_IS, &summary->seen);
+    if (layout->is_terminal || cs_has_appendix(summary->cover)) { /* it repeats the timeline */
+        add_statements(document, CS_T_INCIDENT_SEEN, CS_T_INCIDENT_SEEN_IS, &summary->seen);
+    }
     add_statements(document, CS_T_INCIDENT_DERIVED, CS_T_INCIDENT_DERIVED_IS, &summary->derived);
     add_statements(document, CS_T_INCIDENT_OPEN, CS_T_INCIDENT_OPEN_IS, &summary->unknown);
 }

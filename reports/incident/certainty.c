@@ -236,7 +236,7 @@ void cs_incident_state_certainty(struct cs_incident_summary *summary)
                             strstr(cs_log_sentence(words, main), main->node) != NULL &&
                             strstr(main->message->text, main->node) == NULL &&
                             !cs_log_is_numbered(main->node);
-    add_cited(words, &summary->seen,
+    add_cited(words, has_derived_node ? &summary->derived : &summary->seen,
               has_derived_node ? CS_T_INCIDENT_SEEN_MAIN_NODE : CS_T_INCIDENT_SEEN_MAIN, NULL,
               main);
     add_writers(summary);

@@ -154,16 +154,15 @@ static void add_answer(const struct cs_log_words *words, struct cs_replay_summar
     summary->outcome = outcome_of(best);
     summary->headline = CS_LOG_SAY(words, headlines[summary->outcome], {"runs", runs},
                                    {"alike", cs_log_number(words, best->runs_alike)});
-    const char *counts = CS_LOG_SAY(
-        words,
-        best->n_outside > 0     ? CS_T_REPLAY_SOME_OUTSIDE
-        : best->n_near > 0      ? CS_T_REPLAY_SOME_NEAR
-        : best->n_compared == 1 ? CS_T_REPLAY_ONE_INSIDE
-        : best->n_compared == 2 ? CS_T_REPLAY_BOTH_INSIDE
-                                : CS_T_REPLAY_ALL_INSIDE,
-        {"count", cs_log_number(words, best->n_compared)},
-        {"outside", cs_log_number(words, best->n_outside + best->n_near)},
-        {"tolerance", span(words, tolerance_of(course))});
+    const char *counts = CS_LOG_SAY(words,
+                                    best->n_outside > 0     ? CS_T_REPLAY_SOME_OUTSIDE
+                                    : best->n_near > 0      ? CS_T_REPLAY_SOME_NEAR
+                                    : best->n_compared == 1 ? CS_T_REPLAY_ONE_INSIDE
+                                    : best->n_compared == 2 ? CS_T_REPLAY_BOTH_INSIDE
+                                                            : CS_T_REPLAY_ALL_INSIDE,
+                                    {"count", cs_log_number(words, best->n_compared)},
+                                    {"outside", cs_log_number(words, best->n_outside)},
+                                    {"tolerance", span(words, tolerance_of(course))});
     summary->sentence = cs_log_joined(words,
                                       summary->outcome <= CS_REPLAY_OTHER_TIMES ? counts : NULL,
                                       parting_text(words, best));

@@ -87,8 +87,8 @@ void cs_weak_print_summary(struct cs_paper *paper, const struct cs_weak_report *
         cs_weak_add_text(&layout, CS_INK_PLAIN,
                          cs_doc_fixed(layout.document, CS_T_FRONT_ASK_ASSESS));
     }
-    cs_weak_add_text(&layout, CS_INK_DOUBT, report->points->operators);
     cs_doc_text(layout.document, CS_INK_FAINT, summary->basis);
+    cs_weak_add_text(&layout, CS_INK_FAINT, report->points->operators);
     if (count > 0) {
         cs_doc_text(layout.document, CS_INK_PLAIN,
                     CS_WEAK_SAY(&summary->words, CS_T_WEAK_MORE, {"number", "1"},

@@ -21,6 +21,7 @@ struct advisor {
     struct cs_evidence evidence;
     struct cs_ranked_services services;
     cs_time total; /* downtime of all services in the run */
+    bool loses_data;
     struct cs_trials trials;
     size_t measured; /* the service that the trials are ranked by, once there is a result */
     struct cs_replications repeated;
@@ -311,7 +312,7 @@ static void add_data_loss(const struct advisor *advisor, const struct cs_trial *
                           struct cs_advice *advice)
 {
     const struct cs_language *language = cs_advice_language();
-    const bool lost = loses_data(advisor->evidence.story);
+    const bool lost = advisor->loses_data;
     advice->saves_data = lost && !trial->loses_data;
     if (advice->saves_data) {
         advice->effect = CS_FILLED(advisor->arena, language, CS_T_ADVICE_SAVES_DATA,
@@ -508,6 +509,7 @@ bool cs_advise_run(const struct cs_advised_run *run, const struct cs_workers *wo
         advisor.total += advisor.services.list[i].served->total;
     }
     if (advisor.total > 0) {
+        advisor.loses_data = loses_data(story);
         advisor.evidence.review = cs_source_review(arena, run->source, CS_NO_CHANGES, NULL);
         if (!run_trials(&advisor, room) || !confirm(&advisor)) {
             return false;

@@ -134,7 +134,6 @@ struct cs_other_architecture {
     } reason;
     struct cs_way present; /* with its changes, priced alike */
     bool is_installed;     /* else the prices are those of a new installation */
-    bool changes_edition;  /* that price is for a lower edition than the design has */
 };
 
 #endif

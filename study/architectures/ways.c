@@ -518,8 +518,6 @@ static const struct cs_other_architecture *describe(const struct finding *f,
     other->way.loss = cs_way_loss_of(f->arena, it->evaluation->scenario);
     other->present = *present;
     other->is_installed = f->ways->result->is_installed;
-    other->changes_edition = f->ways->present->built.design->sql.edition !=
-                             f->ways->present->evaluation->scenario->design->sql.edition;
     other->reason = reason_for(f, &it->built.way, present);
     return other;
 }

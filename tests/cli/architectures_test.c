@@ -16,12 +16,12 @@ Test(architectures, the_cheapest_way_that_meets_the_targets_is_chosen)
            "[\"single-server\",\"price\",null]");
     expect(COMPARE "--target 'Log in=99.975%' --price architecture:failover-pair=9000 --price "
                    "architecture:cluster=8000 --price mirror=500 --price monitoring=1 " CHOICE,
-           0, "[\"cluster\",\"price\",\"MTBF of ");
+           0, "[\"cluster\",\"price\",\"time between ");
 }
 
 Test(architectures, a_small_lead_is_not_paid_for_and_the_choice_is_close)
 {
-    expect(SERVER "@ compare d.json --architectures " CHOICE, 0, "[\"failover-pair\",\"tie\",\"M");
+    expect(SERVER "@ compare d.json --architectures " CHOICE, 0, "[\"failover-pair\",\"tie\",\"time between");
 }
 
 Test(architectures, the_first_screen_has_the_design_as_it_is_and_the_changes_of_the_choice)
@@ -116,7 +116,7 @@ Test(architectures, a_plan_keeps_only_the_redundancy_that_its_targets_need)
                LEAN
            "--json | jq -c '.architectures | [.choice, (.ways[] | select(.present) | .price)]'",
            0, "[\"cluster\",\"32\"]");
-    expect(ASSESS LEAN "--width 900", 0, "fewer than in your plan");
+    expect(ASSESS LEAN "--width 900", 0, "omits parts of your plan");
 }
 
 Test(architectures, a_rate_of_other_computers_spares_the_servers_of_a_virtual_draft)
@@ -247,8 +247,10 @@ Test(architectures, assess_changes_it_if_that_is_cheaper)
     expect(ASSESS MIRROR_ONLY
            "--price architecture:failover-pair=6000 --json | jq .summary.sentence",
            0, "Another architecture costs less in total.");
-    expect(ASSESS MIRROR_ONLY "--price architecture:failover-pair=6000 --width 900", 1,
-           "EUR 6,000, against EUR 18,000 for your design with its changes");
+    expect(ASSESS MIRROR_ONLY
+           "--price architecture:failover-pair=6000 --width 900 | "
+           "grep -A2 '^  Beyond the present' | grep -o 'Your design\\|Failover pair\\|EUR [0-9,]*'",
+           0, "Your design\nEUR 18,000\nFailover pair\nEUR 6,000\n");
     expect(ASSESS MIRROR_ONLY "--price architecture:failover-pair=20000 " OTHER, 0,
            "[\"reachable\",\"availability-group\",\"unpriced\",null]");
 }
@@ -319,7 +321,7 @@ Test(architectures, a_third_node_has_its_price)
 {
     expect("@ init design d.json --template xprotect --nodes A,B,C >o; " COMPARE
            "--forbid architecture --price node=1000 --width 900",
-           0, "over 2,000");
+           0, "2,000 + 3 unpriced");
 }
 
 Test(architectures, no_way_helps_operators_who_fail_with_their_room)

@@ -254,10 +254,11 @@ Test(assess, the_screen_has_the_warnings_and_assumptions_that_decide)
 
 Test(assess, the_changes_have_a_chance_and_an_input_to_measure)
 {
-    expect(DESIGN ASSESS FEW
-           "--target App=99.987% --price monitoring=100 --json | jq -r .summary.robustness | "
-           "grep -c 'the changes meet the target in [1-9] of 10 .* Find out first: the MTBF of '",
-           0, "1\n");
+    expect(
+        DESIGN ASSESS FEW
+        "--target App=99.987% --price monitoring=100 --json | jq -r .summary.robustness | "
+        "grep -c 'the changes meet the target in [1-9] of 10 .* Find out first: the time between '",
+        0, "1\n");
 }
 
 Test(assess, remedies_that_were_not_tried_are_named)

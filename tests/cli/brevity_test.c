@@ -42,7 +42,7 @@ Test(brevity, a_setting_that_the_choice_does_without_is_named_with_its_saving)
 {
     expect("@ init design d.json --nodes SRV --target 'Log in=99.9%' >o; "
            "for without in witness monitoring; do @ compare d.json --architectures --years 100 "
-           "--forbid $without --width 900 | grep -c 'Optional setting: Monitor.*Saving a year'; "
+           "--forbid $without --width 900 | grep -c 'Optional: Monitor.*saves .* a year'; "
            "done; true",
            0, "1\n0\n");
 }
@@ -136,6 +136,6 @@ Test(brevity, a_change_of_the_choice_is_not_repeated_as_an_option)
 {
     expect("@ init design d.json --nodes SRV --target 'Log in=99.95%' >o; "
            "@ compare d.json --architectures --years 100 --width 900 | "
-           "grep -o -e 'Monitor the services' -e 'optional elsewhere'",
-           0, "Monitor the services\noptional elsewhere\n");
+           "grep -o 'Monitor the services' | wc -l",
+           0, "1\n");
 }

@@ -18,9 +18,26 @@
 Test(first_reading, a_sweep_says_with_which_values_a_limit_is_exceeded)
 {
     expect(TWO_SITES "@ sweep d.json --vary OperatorReaction=5m,10m,2h --years 200" WIDE " >s; "
-                     "grep -c -e 'outages up to 1 h .* is exceeded .* with 2h, but not with 10m' "
+                     "grep -c -e 'outages up to 1 h .* Met: 5m and 10m. Missed.*: 2h' "
                      "-e '^OperatorReaction is the time' s; grep -c 'reacts in 5 min' s",
            1, "2\n0\n");
+}
+
+Test(first_reading, a_sweep_tells_overlapping_failures_apart_as_a_campaign_does)
+{
+    expect("@ init design d.json --template sql --target 'SQL Server=server 3m' >o; "
+           "for command in campaign 'sweep --vary OperatorReaction=5m,6m'; do "
+           "@ $command d.json --years 2000" WIDE
+           " | grep -c 'outages up to 3 min.*Missed only when failures overlap'; done",
+           0, "1\n1\n");
+}
+
+Test(first_reading, a_what_if_has_one_headline_in_every_format)
+{
+    expect("@ run " CS_SOURCE_DIR "/scenarios/xprotect-configuration/xp-configuration-paused.json "
+           "--report r.md --report r.json" WIDE " >s; jq -r .summary.headline r.json >j; "
+           "grep -l 'With the recommended procedure, plan for' s j r.md",
+           0, "s\nj\nr.md\n");
 }
 
 Test(first_reading, a_what_if_lasts_until_its_limit_is_decided)
@@ -49,7 +66,7 @@ Test(first_reading, weak_points_shows_lost_recording_without_a_target_for_it)
 
 Test(first_reading, another_architecture_counts_the_changes_that_it_needs)
 {
-    expect(SERVER "@ assess d.json --years 100" WIDE, 1, "Failover) instead, with 1 change ");
+    expect(SERVER "@ assess d.json --years 100" WIDE, 1, "Failover pair, with 1 change ");
 }
 
 Test(first_reading, each_of_several_designs_has_a_verdict_on_all_its_targets)
@@ -222,7 +239,7 @@ Test(first_reading, a_met_target_does_not_cover_lost_data)
 Test(first_reading, advice_says_what_becomes_of_lost_data)
 {
     expect(SPLIT_PAIR "@ run s.json --report r.md" WIDE
-                      " >s; grep -l ', and no data is lost' s r.md",
+                      " >s; grep -l ', and the databases lose no data' s r.md",
            0, "s\nr.md\n");
 }
 
@@ -240,7 +257,7 @@ Test(first_reading, video_needs_a_session_at_each_workstation)
 
 Test(first_reading, a_run_without_advice_says_so)
 {
-    expect(CONTROL_ROOMS "@ run d.json --fault 'PowerLoss A1'" WIDE, 0, "No change that was tried");
+    expect(CONTROL_ROOMS "@ run d.json --fault 'PowerLoss A1'" WIDE, 0, "No change was found");
 }
 
 Test(first_reading, the_diagram_of_a_pair_has_its_direct_cable)
@@ -286,7 +303,7 @@ Test(first_reading, advice_that_meets_a_target_has_its_chance)
     expect(INIT("--template sql --target 'SQL Server=99.97%'") "@ campaign d.json --years 200 "
                                                                "--report r.md >o; grep 'second "
                                                                "storage controller' -A2 r.md",
-           0, "then met. The availability suffices in");
+           0, "then met. With other plausible failure rates, that holds in");
 }
 
 Test(first_reading, lost_recording_is_a_weak_point_without_a_target)
@@ -304,8 +321,8 @@ Test(first_reading, lost_recording_is_a_weak_point_without_a_target)
 Test(first_reading, an_assessment_names_recording_without_a_target)
 {
     expect(UNPROTECTED "@ assess d.json --years 20 --forbid architecture --report r.md >o; "
-                       "grep -o 'at risk: Computer hardware\\|It protects recording' r.md | uniq",
-           0, "at risk: Computer hardware\nIt protects recording\n");
+                       "grep -o 'at risk: Computer hardware\\|It is for recording' r.md | uniq",
+           0, "at risk: Computer hardware\nIt is for recording\n");
 }
 
 #define SMALL INIT("--template xprotect --nodes S --cameras 290 --target 'Log in=99.9%'")
@@ -313,13 +330,13 @@ Test(first_reading, an_assessment_names_recording_without_a_target)
 Test(first_reading, a_choice_names_its_edition_and_its_rates)
 {
     expect(SMALL "@ compare d.json --architectures --years 20" WIDE
-                 " | grep -o 'room to grow\\|Express, not Enterprise\\|rates are assumed'",
-           0, "room to grow\nExpress, not Enterprise\nrates are assumed\n");
+                 " | grep -o '  Express  \\|room to grow\\|rates are assumed' | uniq",
+           0, "  Express  \nroom to grow\nrates are assumed\n");
 }
 
 Test(first_reading, the_better_design_can_still_miss_its_targets)
 {
     expect(SERVER "@ compare d.json --with 'Failures.ServiceHang.Every=exponential(99y)' "
                   "--years 200" WIDE "; true",
-           0, "The chosen design is not enough");
+           0, "It still misses both targets.");
 }

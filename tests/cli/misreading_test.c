@@ -65,9 +65,10 @@ Test(misreading, a_choice_names_its_target_and_what_breaks_a_tie)
         "@ compare d.json --architectures --years 100 --forbid shared-storage --report r.md " FIND
         "-e 'wins a tie' -e 'Target: Log in (30 min' -e 'Times are for log-in at'",
         "wins a tie\nTarget: Log in (30 min\nTimes are for log-in at\n");
-    expect("@ assess d.json --years 100 --forbid shared-storage --report r.md " FIND
-           "-e 'as well or better' -e 'and Milestone documents it' -e 'instead, with SQL Standard'",
-           "and Milestone documents it\ninstead, with SQL Standard\n");
+    expect(
+        "@ assess d.json --years 100 --forbid shared-storage --report r.md " FIND
+        "-e 'as well or better' -e 'and Milestone documents it' -e '^| Failover pair | Standard'",
+        "and Milestone documents it\n| Failover pair | Standard\n");
 }
 
 Test(misreading, misses_by_overlaps_are_counted_apart)

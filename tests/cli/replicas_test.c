@@ -121,7 +121,7 @@ Test(replicas, a_comparison_names_the_new_risks)
 {
     (void)expect((struct row){"@ compare " CS_SOURCE_DIR "/scenarios/designs/xprotect.json " DESIGN
                               " --years 50 --width 1000",
-                              "each replica has its own disk. Their failures cause"},
+                              "B: Ask Milestone whether it supports"},
                  0);
 }
 

@@ -252,7 +252,7 @@ Test(summary, names_a_database_that_outlasts_its_role)
 
 Test(summary, says_that_a_standby_has_no_earlier_recordings)
 {
-    expect_of(0, "Earlier recordings of 1 of 2 servers (failed over) are unavailable for 3 h ",
+    expect_of(0, "  Earlier recordings of 1 of 2 servers (failed over)  3 h ",
               VMS("--recording-servers 2 --standby-pool 1") "--fault 'PowerLoss REC1' "
                                                             "--fault 'PowerOn REC1 after 3h'");
 }

@@ -48,7 +48,7 @@ Test(uncertain, the_input_to_measure_has_the_name_that_works_in_every_architectu
 {
     expect("@ init design s.json --template xprotect --nodes S >o; @ campaign s.json --years 200 "
            "--details --width 900",
-           0, "MTTR of server hardware failure");
+           0, "repair time after server hardware failures");
 }
 
 Test(uncertain, the_rate_of_one_array_for_a_mirror_gets_a_warning)

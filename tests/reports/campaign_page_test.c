@@ -78,7 +78,7 @@ Test(campaign_page, says_what_would_decide_about_a_target)
     set_target(sizing, 0, 200 * MINUTE, CS_TARGET_UNCERTAIN);
     EXPECT_PAGE(sizing,
                 "**Log-in meets its target of 99.9619 % only if the failure rates are right.**\n\n",
-                " The target is met in 7 of 10 plausible cases.", "| Met, uncertain |");
+                ", and meet the target in 7 of 10 cases.", "| Met, uncertain |");
     set_target(sizing, 0, 400 * MINUTE, CS_TARGET_MET);
     EXPECT_PAGE(sizing,
                 "**Log-in meets its target of 99.9239 %: 1 h 53 min of downtime per year.**",

@@ -180,11 +180,10 @@ Test(sizing, tells_what_to_mend_and_what_to_measure)
 {
     struct cs_text text = printed(&made_usual, CS_DETAIL_ALL, 200);
     expect_in(&text, "  -1 h 10 min  ");
-    expect_in(
-        &text,
-        "Find out first: the MTTR of Storage (assumed: typically 4 h, rarely over 12 h). It alone "
-        "moves the downtime of log-in from 40 min to 6 h a year.");
-    expect_in(&text, "MTBF of Storage");
+    expect_in(&text, "Find out first: the repair time of Storage (assumed: typically 4 h, rarely "
+                     "over 12 h). It alone "
+                     "moves the downtime of log-in from 40 min to 6 h a year.");
+    expect_in(&text, "time between failures of Storage");
     expect_in(&text, "  Total              1 h 53 min 20 s  100 %");
     expect_in(&text, "clustersim campaign made.json --years 100000\n");
     cs_text_free(&text);

@@ -212,7 +212,7 @@ Test(weak_report, the_first_screen_has_the_worst_of_each_list_and_what_to_change
         "40 failures, 1,600 pairs",
         "Failure rates: assumed",
         "--show 1",
-        "--details (all 8 rows, and what is not simulated)"};
+        "--details (all 8 rows)"};
     for (size_t i = 0; i < CS_LEN(parts); i++) {
         has(screen(), parts[i]);
     }

@@ -201,6 +201,7 @@ static void tell_way(struct cs_document *document, const struct cs_way *way, siz
                 purchases == NULL ? NULL : cs_doc_sentence(document, purchases));
     cs_doc_fact(document, CS_T_WAYS_IMPROVEMENTS,
                 cs_say_upgrades(document, way->improvements, way->n_improvements, "; "));
+    cs_doc_fact(document, CS_T_WAYS_OPTIONAL, cs_say_way_reserve(document, way));
     cs_doc_fact(document, CS_T_WAYS_VENDOR, cs_doc_fixed(document, way->type->source));
 }
 

@@ -2,11 +2,18 @@
 #include <string.h>
 
 #include "reports/campaigns/architectures/words.h"
+#include "reports/document/advice.h"
 #include "reports/language/tasks.h"
 
 const char *cs_say_with(const struct cs_document *words, const char *text, const char *detail)
 {
     return CS_SAID(words, CS_T_WAYS_WITH, {"text", text}, {"detail", detail});
+}
+
+const char *cs_say_price(const struct cs_document *words, const struct cs_price *price)
+{
+    return cs_say_cost(words->arena, words->cover->language, price->text, price->purchases,
+                       price->unpriced);
 }
 
 const char *cs_say_upgrades(const struct cs_document *words, const struct cs_upgrade *list,
@@ -129,17 +136,11 @@ static const char *purchases(struct cell it)
 
 static const char *price(struct cell it)
 {
-    const struct cs_price *own = &it.way->price;
     bool any = false;
     for (size_t i = 0; i < it.all->n_ways; i++) {
         any = any || it.all->ways[i].price.text != NULL;
     }
-    const char *text = own->text == NULL
-                           ? cs_doc_fixed(it.words,
-                                          own->unpriced > 0 ? CS_T_WAYS_UNKNOWN : CS_T_WAYS_NONE)
-                       : own->unpriced == 0
-                           ? own->text
-                           : CS_SAID(it.words, CS_T_WAYS_AT_LEAST, {"price", own->text});
+    const char *text = cs_say_price(it.words, &it.way->price);
     return it.way->budget == CS_BUDGET_EXCEEDED
                ? cs_say_with(it.words, text, cs_doc_fixed(it.words, CS_T_WAYS_OVER_BUDGET))
            : any ? text

@@ -35,13 +35,11 @@ const char *cs_say_so_many_targets(const struct cs_document *words, size_t count
 
 const char *cs_say_way_headline(const struct cs_document *words, const struct cs_architectures *all)
 {
-    const enum cs_fixed_text keep = all->choice->n_improvements == 1  ? CS_T_WAYS_KEEP_ONE_CHANGE
-                                    : all->choice->n_improvements > 0 ? CS_T_WAYS_KEEP_CHANGED
-                                                                      : CS_T_WAYS_KEEP;
+    const size_t changes = all->choice->n_improvements;
+    const enum cs_fixed_text keep = changes > 0 ? CS_T_WAYS_KEEP_CHANGED : CS_T_WAYS_KEEP;
     const char *text = CS_SAID(
         words, all->choice->is_present ? keep : CS_T_WAYS_CHOOSE,
-        {"name", cs_say_way(words, all->choice)},
-        {"change", all->choice->n_improvements == 1 ? all->choice->improvements->title : ""},
+        {"name", cs_say_way(words, all->choice)}, {"count", cs_doc_number(words, changes)},
         {"condition", all->is_installed ? "" : cs_doc_fixed(words, CS_T_WAYS_IF_NEW)});
     return all->choice->chance >= CS_CLEAR_CHOICE
                ? text
@@ -336,40 +334,22 @@ const char *cs_say_way_needs(const struct cs_document *words, const struct cs_wa
                                     : NULL);
 }
 
-/* The reserve of the choice; else the first of another way, with all ways that have it. */
+const char *cs_say_way_reserve(const struct cs_document *words, const struct cs_way *way)
+{
+    return way->reserve == NULL ? NULL
+                                : CS_SAID(words, CS_T_WAYS_RESERVE, {"text", way->reserve->title},
+                                          {"span", cs_say_roughly(words->arena, way->reserve_us)});
+}
+
 static const char *say_reserve(const struct cs_document *words, const struct cs_architectures *all)
 {
-    const struct cs_upgrade *setting = all->choice->reserve;
-    if (setting != NULL) {
-        const double even_odds = 0.5;
-        const bool is_narrow = all->has_deciding_goal && all->choice->chances.all < even_odds;
-        return CS_SAID(words, is_narrow ? CS_T_WAYS_RESERVE_NEEDED : CS_T_WAYS_RESERVE,
-                       {"text", setting->title},
-                       {"list", cs_say_roughly(words->arena, all->choice->reserve_us)});
-    }
-    const char *list = NULL, *saving = NULL, *names = NULL;
-    for (const struct cs_way *way = all->ways; way < all->ways + all->n_ways; way++) {
-        setting = setting != NULL ? setting : way->reserve;
-        if (way->reserve == NULL || strcmp(way->reserve->id, setting->id) != 0) {
-            continue;
-        }
-        const char *own = cs_say_roughly(words->arena, way->reserve_us);
-        if (saving != NULL && strcmp(own, saving) != 0) {
-            list = cs_join(words, list, ", ", cs_say_with(words, saving, names));
-            names = NULL;
-        }
-        saving = own;
-        names = cs_join(words, names, ", ", cs_doc_fixed(words, way->type->title));
-    }
-    if (saving == NULL) {
-        return NULL;
-    }
-    const size_t changes = all->choice->n_improvements;
-    const bool is_said = changes > 0 &&
-                         strcmp(all->choice->improvements[changes - 1].id, setting->id) == 0;
-    return CS_SAID(words, is_said ? CS_T_WAYS_RESERVE_SAID : CS_T_WAYS_RESERVE,
-                   {"text", setting->title}, {"count", cs_doc_number(words, changes)},
-                   {"list", cs_join(words, list, ", ", cs_say_with(words, saving, names))});
+    const double even_odds = 0.5;
+    const bool is_narrow = all->has_deciding_goal && all->choice->chances.all < even_odds;
+    const char *text = cs_say_way_reserve(words, all->choice);
+    return text == NULL ? NULL
+                        : CS_SAID(words, CS_T_WEAK_FACT, {"text", text},
+                                  {"label", cs_doc_fixed(words, is_narrow ? CS_T_WAYS_FOR_MARGIN
+                                                                          : CS_T_WAYS_OPTIONAL)});
 }
 
 void cs_say_way_notes(const struct cs_document *words,
@@ -377,19 +357,10 @@ void cs_say_way_notes(const struct cs_document *words,
                       const char *notes[CS_WAY_NOTES])
 {
     const struct cs_architectures *all = comparison->architectures;
-    const struct cs_way *own = all->as_designed;
-    const char *needs = cs_say_way_needs(words, all->choice);
-    if (all->choice->is_present && own != NULL && own->edition != NULL &&
-        all->choice->edition != NULL && strcmp(own->edition, all->choice->edition) != 0) {
-        needs = cs_join(words, needs, " ",
-                        CS_SAID(words, CS_T_WAYS_LESSER_EDITION, {"edition", all->choice->edition},
-                                {"other", own->edition}));
-    }
-    notes[0] = cs_join(words, needs, " ", say_reserve(words, all));
+    notes[0] = cs_join(words, cs_say_way_needs(words, all->choice), " ", say_reserve(words, all));
     notes[1] = say_cautions(words, all);
     notes[2] = say_conversions(words, all);
-    notes[3] = comparison->designs[all->choice->index]->operators;
-    notes[4] = cs_arena_printf(
+    notes[3] = cs_arena_printf(
         words->arena, "%s %s %s",
         CS_SAID(words,
                 all->choice->service->planned_outages > 0 ? CS_T_WAYS_LEGEND_PLANNED
@@ -397,6 +368,6 @@ void cs_say_way_notes(const struct cs_document *words,
                 {"name", cs_service_label(words, all->choice->service->subject)}),
         CS_SAID(words, all->is_installed ? CS_T_WAYS_BEYOND_PRESENT : CS_T_WAYS_BEYOND_SERVER,
                 {"count", cs_doc_number(words, CS_EXPRESS_CAMERAS)}),
-        cs_say_basis(words, (const struct cs_sizing *[]){comparison->designs[all->choice->index]},
-                     1));
+        cs_say_premises(words,
+                        (const struct cs_sizing *[]){comparison->designs[all->choice->index]}, 1));
 }

@@ -101,8 +101,14 @@ const char *cs_say_way_certainty(const struct cs_document *words,
 size_t cs_way_range_rows(const struct cs_document *words, const struct cs_architectures *all,
                          struct cs_range_row rows[CS_WAYS + 1]);
 
+/* As cs_say_cost has it. */
+const char *cs_say_price(const struct cs_document *words, const struct cs_price *price);
+
+/* The free setting that the way can do without, and its saving; NULL: none matters. */
+const char *cs_say_way_reserve(const struct cs_document *words, const struct cs_way *way);
+
 /* The paragraphs below the table; those that don't apply are NULL. */
-enum { CS_WAY_NOTES = 5 };
+enum { CS_WAY_NOTES = 4 };
 void cs_say_way_notes(const struct cs_document *words,
                       const struct cs_sizing_comparison *comparison,
                       const char *notes[CS_WAY_NOTES]);

@@ -1,4 +1,6 @@
 /* Blocks that summaries share, and the summary of a sweep. */
+#include <string.h>
+
 #include "reports/campaigns/summary/layout.h"
 #include "reports/campaigns/summary/parts.h"
 
@@ -26,6 +28,9 @@ void cs_tell_paragraphs(struct cs_document *document, const struct cs_paragraphs
 void cs_tell_target_rows(struct cs_document *document, const struct cs_target_rows *rows,
                          const char *const *letters)
 {
+    if (rows->count == 0) {
+        return;
+    }
     size_t designs = letters == NULL ? 1 : 2;
     struct cs_column columns[4] = {{cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 3},
                                    {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, 3}};
@@ -35,6 +40,7 @@ void cs_tell_target_rows(struct cs_document *document, const struct cs_target_ro
                             : CS_SAID(document, CS_T_FRONT_DESIGN, {"letter", letters[side]}),
             CS_ALIGN_START, 4};
     }
+    cs_doc_section(document, "targets", CS_T_TARGETS);
     cs_doc_table(document, NULL, columns, 2 + designs);
     for (size_t i = 0; i < rows->count; i++) {
         const struct cs_target_row *row = &rows->list[i];
@@ -42,6 +48,10 @@ void cs_tell_target_rows(struct cs_document *document, const struct cs_target_ro
         cs_tell_cell(document, row->target);
         for (size_t side = 0; side < designs; side++) {
             const char *result = row->results[side];
+            if (side == 1 && row->standings[1] == CS_STANDING_MISSED &&
+                strcmp(result, row->results[0]) == 0) {
+                result = cs_doc_fixed(document, CS_T_ASSESS_SAME);
+            }
             cs_doc_add(document,
                        result[0] != '\0' ? result : cs_doc_fixed(document, CS_T_FRONT_NO_TARGET),
                        cs_standing_ink(row->standings[side]), 0);
@@ -114,10 +124,10 @@ void cs_tell_sweep_verdict(struct cs_document *document, const struct cs_sweep_s
 
 void cs_tell_sweep_summary(struct cs_document *document, const struct cs_sweep_summary *summary)
 {
-    if (summary->n_steps > 0) {
-        cs_doc_gap(document);
-        tell_steps(document, summary);
-        cs_doc_gap(document);
-    }
+    cs_doc_gap(document);
+    tell_steps(document, summary);
+    cs_tell_target_rows(document, &summary->targets, NULL);
+    cs_doc_gap(document);
     cs_tell_paragraphs(document, &summary->reasons);
+    cs_doc_text(document, CS_INK_FAINT, summary->basis);
 }

@@ -1,4 +1,6 @@
 /* The summary of a campaign. */
+#include <math.h>
+
 #include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/parts.h"
 
@@ -64,7 +66,8 @@ static const char *say_cameras(const struct cs_document *words, const struct cs_
             most = downtime_of(it);
         }
     }
-    if (most * (double)total <= 1.1 * sum) { /* assumed: a tenth is no news */
+    /* Assumed: a tenth, or 5 minutes, is no news. */
+    if (most * (double)total <= sum + fmax(0.1 * sum, 5.0 * (double)CS_MINUTE * (double)total)) {
         return NULL;
     }
     const char *count = cs_say_whole(words->arena, total);
@@ -126,8 +129,8 @@ const struct cs_campaign_summary *cs_summarize_campaign(const struct cs_document
     }
     cs_tell_missed(&draft, &sizing->missed, sizing->years, CS_T_SIZE_MISSED_DOWNTIME);
     cs_tell_warnings(&draft, &sizing, NULL, 1);
-    cs_tell_operators(&draft, &sizing, 1, false);
+    cs_tell_forced(&draft, &sizing, 1, false);
     summary->warnings = cs_paragraphs_of(&draft);
-    summary->basis = cs_say_basis(words, &sizing, 1);
+    summary->basis = cs_say_premises(words, &sizing, 1);
     return summary;
 }

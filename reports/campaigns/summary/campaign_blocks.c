@@ -65,10 +65,7 @@ static void tell_services(struct cs_document *document, const struct cs_campaign
     tell_downtimes(document, &summary->services, summary->has_availability_target);
     cs_tell_optional(document, CS_INK_PLAIN, summary->cameras);
     cs_tell_optional(document, CS_INK_FAINT, summary->planned);
-    if (summary->limits.count > 0) {
-        cs_doc_gap(document);
-        cs_tell_target_rows(document, &summary->limits, NULL);
-    }
+    cs_tell_target_rows(document, &summary->limits, NULL);
 }
 
 /* ---- Causes, uncertainty and recommendations ---- */

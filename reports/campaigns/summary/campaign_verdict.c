@@ -2,6 +2,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "reports/campaigns/architectures/words.h"
 #include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/ranges.h"
 
@@ -122,9 +123,10 @@ const char *cs_say_score(const struct cs_document *words, const struct cs_sizing
 const char *cs_say_misses(const struct cs_document *words, const struct cs_sizing *sizing)
 {
     const struct score score = find_score(sizing);
-    return score.of[CS_STANDING_MISSED] == score.by_overlaps
-               ? NULL
-               : CS_SAID(words, CS_T_FRONT_STILL_MISSES, {"text", say_score(words, &score)});
+    const size_t missed = score.of[CS_STANDING_MISSED] - score.by_overlaps;
+    return missed == 0 ? NULL
+                       : CS_SAID(words, CS_T_FRONT_STILL_MISSES,
+                                 {"targets", cs_say_so_many_targets(words, missed, score.total)});
 }
 
 /* ---- The headline ---- */
@@ -230,28 +232,21 @@ static const char *say_more_years(const struct cs_document *words, const struct 
                    {"years", cs_say_whole(words->arena, (uint64_t)(ceil(years / scale) * scale))});
 }
 
-/* That other failure rates would give other verdicts. */
-static const char *say_condition(const struct cs_document *words, const struct score *score)
-{
-    const struct cs_sizing_service *service = score->first.service;
-    if (cs_result_of_target(service, score->first.kind) != CS_TARGET_UNCERTAIN) {
-        return NULL;
-    }
-    return CS_SAID(words, CS_T_FRONT_MET_IN,
-                   {"cases", cs_say_cases(words, service->target.chance)});
-}
-
 /* The downtime of the headline as availability, and how sure it is; NULL if that has none. */
 static const char *say_range(const struct cs_document *words, const struct target *first)
 {
+    const struct cs_sizing_service *service = first->service;
     if (first->kind != CS_SIZING_AVAILABILITY) {
         return NULL;
     }
-    const char *range = cs_say_plausible(words, first->service);
-    return cs_join(words,
-                   CS_SAID(words, CS_T_FRONT_AVAILABILITY,
-                           {"share", cs_service_availability(words, first->service)}),
-                   " ", range == NULL ? NULL : CS_SAID(words, CS_T_FRONT_RANGE, {"range", range}));
+    const char *range = cs_say_plausible(words, service);
+    const bool is_open = cs_result_of_target(service, first->kind) == CS_TARGET_UNCERTAIN;
+    return CS_SAID(words,
+                   range == NULL ? CS_T_FRONT_AVAILABILITY
+                   : is_open     ? CS_T_FRONT_MET_IN
+                                 : CS_T_FRONT_RANGE,
+                   {"share", cs_service_availability(words, service)}, {"range", range},
+                   {"cases", is_open ? cs_say_cases(words, service->target.chance) : ""});
 }
 
 static const char *say_sentences(const struct cs_document *words, const struct cs_sizing *sizing,
@@ -263,7 +258,6 @@ static const char *say_sentences(const struct cs_document *words, const struct c
         say_few(words, sizing, &score->first),
         service->seen == 0 ? say_bound(words, service) : say_range(words, &score->first),
         say_more_years(words, &score->first),
-        say_condition(words, score),
         has_score ? CS_SAID(words, CS_T_SENTENCE, {"text", say_score(words, score)}) : NULL,
         service->seen > 0 && !service->downtime_us.known ? cs_doc_fixed(words, CS_T_SIZE_ONE)
                                                          : NULL};

@@ -5,7 +5,6 @@
 
 #include "reports/campaigns/summary/parts.h"
 #include "reports/campaigns/verdicts.h"
-#include "sim/base/caseless.h"
 
 enum { MOST_DESIGNS = 6 };
 
@@ -196,21 +195,7 @@ static void select_designs(const struct cs_document *words, struct cs_comparison
 
 /* ---- The whole ---- */
 
-/* The downtime from the kinds of failure that only nodes with replicas have. */
-static double downtime_from_replicas(const struct cs_sizing_service *service)
-{
-    static const char *const kinds[] = {"InstanceCrash of ", "InstanceHang of ",
-                                        "ReplicaDiskFailure of "};
-    double us = 0;
-    for (size_t i = 0; i < service->n_causes * CS_LEN(kinds); i++) {
-        const struct cs_sizing_cause *cause = &service->causes[i / CS_LEN(kinds)];
-        us += cs_caseless_begins(cause->name, kinds[i % CS_LEN(kinds)]) ? (double)cause->downtime_us
-                                                                        : 0;
-    }
-    return us;
-}
-
-/* Of the one of the two that has an availability group. */
+/* What the figures don't show of the one of the two that has an availability group. */
 static void tell_new_risks(struct cs_document *draft, const struct cs_pair *pair)
 {
     const int side = pair->designs[1]->has_replicas ? 1 : 0;
@@ -218,21 +203,14 @@ static void tell_new_risks(struct cs_document *draft, const struct cs_pair *pair
         return;
     }
     const struct cs_sizing *design = pair->designs[side];
-    const double us = downtime_from_replicas(pair->services[side]);
-    const char *sentences[] = {
-        CS_SAID(draft, CS_T_NEW_RISKS, {"letter", pair->letters[side]}),
-        us > 0 ? CS_SAID(draft, CS_T_NEW_RISKS_COST, {"span", cs_say_roughly(draft->arena, us)},
-                         {"name", cs_service_label(draft, pair->difference->subject)})
-               : NULL,
-        design->has_manual_failover ? cs_doc_fixed(draft, CS_T_NEW_RISKS_MANUAL) : NULL,
-        design->has_asynchronous ? cs_doc_fixed(draft, CS_T_NEW_RISKS_LOSS) : NULL,
-        cs_doc_fixed(draft, CS_T_NEW_RISKS_LATENT),
-        design->has_xprotect ? cs_doc_fixed(draft, CS_T_NEW_RISKS_SUPPORT) : NULL};
-    const char *text = NULL;
-    for (size_t i = 0; i < CS_LEN(sentences); i++) {
-        text = cs_join(draft, text, " ", sentences[i]);
+    const char *text = cs_join(
+        draft, design->has_manual_failover ? cs_doc_fixed(draft, CS_T_NEW_RISKS_MANUAL) : NULL, " ",
+        design->has_asynchronous ? cs_doc_fixed(draft, CS_T_NEW_RISKS_LOSS) : NULL);
+    text = cs_join(draft, text, " ",
+                   design->has_xprotect ? cs_doc_fixed(draft, CS_T_NEW_RISKS_SUPPORT) : NULL);
+    if (text != NULL) {
+        cs_doc_text(draft, CS_INK_PLAIN, cs_join(draft, pair->letters[side], ": ", text));
     }
-    cs_doc_text(draft, CS_INK_PLAIN, text);
 }
 
 /* `pair` is NULL if the designs aren't compared. */
@@ -249,7 +227,7 @@ static struct cs_paragraphs find_warnings(const struct cs_document *words,
     cs_tell_missed(&draft, &comparison->missed, comparison->designs[0]->years,
                    count == 2 ? CS_T_SIZE_MISSED_CHANGE : CS_T_SIZE_MISSED_CHANGES);
     cs_tell_warnings(&draft, comparison->designs, titles, count);
-    cs_tell_operators(&draft, comparison->designs, count, true);
+    cs_tell_forced(&draft, comparison->designs, count, true);
     if (pair != NULL) {
         tell_new_risks(&draft, pair);
     }
@@ -292,7 +270,7 @@ cs_summarize_comparison(const struct cs_document *words,
     summary->causes = cs_select_causes(words, pair->designs, pair->services,
                                        cs_is_significant(pair->means));
     cs_find_dependencies(words, summary);
-    summary->basis = cs_say_basis(words, comparison->designs, count);
+    summary->basis = cs_say_premises(words, comparison->designs, count);
     cs_judge_comparison(words, summary);
     return summary;
 }

@@ -196,13 +196,14 @@ void cs_tell_comparison_summary(struct cs_document *document,
         }
         tell_services(document, summary);
     }
-    if (summary->targets.count > 0) {
-        cs_doc_section(document, "targets", CS_T_TARGETS);
-        cs_tell_target_rows(document, &summary->targets, summary->pair.letters);
-    }
+    cs_tell_target_rows(document, &summary->targets, summary->pair.letters);
     if (summary->n_recommendations > 0) {
         cs_doc_section(document, "advice", CS_T_ADVICE);
         cs_tell_recommendations(document, summary);
+    }
+    if (document->is_screen && summary->choice != SIZE_MAX &&
+        cs_say_misses(document, summary->comparison->designs[summary->choice]) != NULL) {
+        cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_FRONT_ASK_ASSESS));
     }
     cs_doc_text(document, CS_INK_FAINT, summary->basis);
 }

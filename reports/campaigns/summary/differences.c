@@ -71,10 +71,8 @@ static void add_fact(const struct cs_document *words, const struct cs_pair *pair
     if (cs_same_text(values[0], values[1]) || (lasts && (sides[0] == NULL || sides[1] == NULL))) {
         return;
     }
-    bool is_own = strcmp(kind, sides[sides[0] == NULL]->name) == 0; /* named by the design */
-    enum cs_fixed_text often = is_own ? CS_T_FRONT_OWN_OFTEN : CS_T_SIZE_HOW_OFTEN;
-    enum cs_fixed_text repair = is_own ? CS_T_FRONT_OWN_LONG : CS_T_SIZE_HOW_LONG;
-    struct fact fact = {.row.title = CS_SAID(words, lasts ? repair : often, {"name", kind})};
+    const char *input = cs_say_input(words, kind, sides[sides[0] == NULL]->name, lasts);
+    struct fact fact = {.row.title = cs_doc_sentence(words, input)};
     for (size_t i = 0; i < *count; i++) {
         if (strcmp(facts[i].row.title, fact.row.title) == 0) {
             return;

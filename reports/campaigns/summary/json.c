@@ -350,6 +350,7 @@ void cs_sweep_screen_json(struct cs_text *out, const struct cs_sizing_sweep *swe
     put_text(out, "name", summary->name);
     put_texts(out, "others", summary->others, summary->n_others);
     put_text(out, "leftOut", summary->left_out);
+    put_targets(out, "targets", &summary->targets, 1);
     put_paragraphs(out, "gaps", &summary->gaps);
     put_paragraphs(out, "warnings", &summary->warnings);
     cs_text_puts(out, "}");

@@ -27,7 +27,8 @@ void cs_tell_recommendations(struct cs_document *document,
 void cs_tell_comparison_reasons(struct cs_document *document,
                                 const struct cs_comparison_summary *summary);
 
-/* The table of targets, with a column of results for each of `letters`; NULL: for one design. */
+/* The section of targets, if there are any, with a column of results for each of `letters`; NULL:
+ * for one design. */
 void cs_tell_target_rows(struct cs_document *document, const struct cs_target_rows *rows,
                          const char *const *letters);
 

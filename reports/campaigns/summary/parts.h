@@ -61,9 +61,9 @@ void cs_tell_warnings(struct cs_document *draft, const struct cs_sizing *const *
  */
 const char *cs_say_forced(const struct cs_document *words, const struct cs_sizing *sizing);
 
-/* What the first design that doesn't place its operators assumes about them; else nothing. */
-void cs_tell_operators(struct cs_document *draft, const struct cs_sizing *const *sizings,
-                       size_t count, bool has_letters);
+/* The same for several designs, as a paragraph. */
+void cs_tell_forced(struct cs_document *draft, const struct cs_sizing *const *sizings, size_t count,
+                    bool has_letters);
 
 /* Whether planned maintenance was simulated in any of them. */
 bool cs_has_planned(const struct cs_sizing *const *sizings, size_t count);
@@ -75,6 +75,10 @@ const char *cs_say_unit(const struct cs_document *words, const struct cs_sizing 
 /* That nothing was measured, and what is assumed. */
 const char *cs_say_basis(const struct cs_document *words, const struct cs_sizing *const *sizings,
                          size_t count);
+
+/* The same, and where the operators are assumed to be if a design doesn't place them. */
+const char *cs_say_premises(const struct cs_document *words, const struct cs_sizing *const *sizings,
+                            size_t count);
 
 /* ---- Services (services.c) and targets (targets.c) ---- */
 
@@ -108,6 +112,10 @@ struct cs_service_rows cs_pair_all_services(const struct cs_document *words,
 struct cs_target_rows cs_select_targets(const struct cs_document *words,
                                         const struct cs_sizing *const *designs,
                                         enum cs_sizing_target_kind from);
+
+/* All targets of a sweep. A row's standing is the best that any value has. */
+struct cs_target_rows cs_sweep_targets(const struct cs_document *words,
+                                       const struct cs_sizing_sweep *sweep);
 
 bool cs_have_same_targets(const struct cs_document *words, const struct cs_sizing *one,
                           const struct cs_sizing *other);

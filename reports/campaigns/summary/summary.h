@@ -215,16 +215,19 @@ struct cs_step_row {
 
 struct cs_sweep_summary {
     const struct cs_sizing_sweep *sweep;
-    struct cs_paragraphs verdict; /* the headline first */
-    struct cs_paragraphs gaps;    /* steps of which too little is known */
+    const struct cs_sizing *const *sizings; /* of its steps */
+    struct cs_paragraphs verdict;           /* the headline first */
+    struct cs_paragraphs gaps;              /* steps of which too little is known */
     struct cs_paragraphs warnings;
     const char *name;                         /* of the service that the verdict is about */
     const char *others[CS_MOST_SWEEP_OTHERS]; /* the names of the first other subjects */
     size_t n_others;
     struct cs_step_row *steps; /* in the order asked for */
     size_t n_steps;
-    const char *left_out;         /* NULL: no step is */
-    struct cs_paragraphs reasons; /* main cause and largest uncertainty at the lowest downtime */
+    const char *left_out;          /* NULL: no step is */
+    struct cs_paragraphs reasons;  /* main cause and largest uncertainty at the lowest downtime */
+    struct cs_target_rows targets; /* their results tell the values apart */
+    const char *basis;
 };
 
 const struct cs_sweep_summary *cs_summarize_sweep(const struct cs_document *words,

@@ -135,7 +135,6 @@ static void tell_extremes(struct cs_document *document, const struct cs_sizing_s
         if (sweep->n_steps > 1 && are_known(sweep)) {
             cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_SIZE_SAME));
         }
-        cs_tell_sweep_target(document, sweep, subject);
         return;
     }
     const char *low = cs_service_downtime(document, at_least);
@@ -158,7 +157,6 @@ static void tell_extremes(struct cs_document *document, const struct cs_sizing_s
     if (!at_least->downtime_us.known) {
         cs_doc_text(document, CS_INK_DOUBT, cs_doc_fixed(document, CS_T_SIZE_ONE));
     }
-    cs_tell_sweep_target(document, sweep, subject);
     tell_course(document, sweep);
 }
 
@@ -287,25 +285,21 @@ static void select_steps(const struct cs_document *words, const char *subject,
     }
 }
 
-/* The other subjects get a column, and a sentence on their target. */
-static void add_others(struct cs_document *verdict, struct cs_sweep_summary *summary)
+/* The first other subjects get a column. */
+static void add_others(const struct cs_document *words, struct cs_sweep_summary *summary)
 {
     const struct cs_sizing *first = summary->sweep->steps[0].sizing;
-    for (size_t s = 0; s < first->n_services; s++) {
+    for (size_t s = 0; s < first->n_services && summary->n_others < CS_MOST_SWEEP_OTHERS; s++) {
         const char *subject = first->services[s].subject;
         if (s == first->headline || !cs_is_subject(first, &first->services[s])) {
-            continue;
-        }
-        cs_tell_sweep_target(verdict, summary->sweep, subject);
-        if (summary->n_others == CS_MOST_SWEEP_OTHERS) {
             continue;
         }
         for (struct cs_step_row *row = summary->steps; row < summary->steps + summary->n_steps;
              row++) {
             row->others[summary->n_others] = cs_service_downtime(
-                verdict, cs_sizing_find(row->step->sizing, subject));
+                words, cs_sizing_find(row->step->sizing, subject));
         }
-        summary->others[summary->n_others++] = cs_service_label(verdict, subject);
+        summary->others[summary->n_others++] = cs_service_label(words, subject);
     }
 }
 
@@ -348,6 +342,7 @@ const struct cs_sweep_summary *cs_summarize_sweep(const struct cs_document *word
         settings[i] = cs_sweep_setting(words, sweep, &sweep->steps[i]);
     }
     summary->sweep = sweep;
+    summary->sizings = sizings;
     if (headline == NULL) {
         cs_doc_answer(&verdict, CS_INK_DOUBT, cs_doc_fixed(words, CS_T_SIZE_NOBODY));
     } else if (!cs_tell_nothing_fails(&verdict, sizings, sweep->n_steps)) {
@@ -355,13 +350,15 @@ const struct cs_sweep_summary *cs_summarize_sweep(const struct cs_document *word
         tell_unknown(&gaps, sweep);
         tell_missed(&gaps, sweep);
         cs_tell_warnings(&warnings, sizings, settings, sweep->n_steps);
-        cs_tell_operators(&warnings, sizings, sweep->n_steps, false);
+        cs_tell_forced(&warnings, sizings, sweep->n_steps, false);
         if (cs_same_text(sweep->paths[0], REACTION) || cs_same_text(sweep->paths[1], REACTION)) {
             cs_doc_text(&warnings, CS_INK_PLAIN, cs_doc_fixed(words, CS_T_SIZE_REACTION_IS));
         }
         select_steps(words, headline->subject, summary);
         summary->name = cs_service_label(words, headline->subject);
-        add_others(&verdict, summary);
+        add_others(words, summary);
+        summary->targets = cs_sweep_targets(words, sweep);
+        summary->basis = cs_say_premises(words, sizings, sweep->n_steps);
         summary->reasons = find_reasons(words, sweep);
     }
     summary->verdict = cs_paragraphs_of(&verdict);

@@ -1,4 +1,5 @@
 /* Which targets a summary lists, and in which order. */
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -27,10 +28,22 @@ static double excess_of(const struct cs_target_row *row)
                                                : cs_exceeded(service, row->kind);
 }
 
+/* A miss after single failures counts more than one by overlaps. */
+static int gravity_of(const struct cs_target_row *row)
+{
+    int gravity = 0;
+    for (int side = 0; side < 2; side++) {
+        if (row->standings[side] == CS_STANDING_MISSED) {
+            gravity |= cs_is_missed_by_overlaps(row->services[side], row->kind) ? 1 : 3;
+        }
+    }
+    return gravity;
+}
+
 static int by_importance(const void *a, const void *b)
 {
     const struct cs_target_row *one = a, *other = b;
-    int missed = (worst_of(other) == CS_STANDING_MISSED) - (worst_of(one) == CS_STANDING_MISSED);
+    int missed = gravity_of(other) - gravity_of(one);
     int importance = (int)cs_sizing_importance_of(owner_of(one)) -
                      (int)cs_sizing_importance_of(owner_of(other));
     return missed != 0                         ? missed
@@ -167,5 +180,105 @@ struct cs_target_rows cs_select_targets(const struct cs_document *words,
     qsort(rows.list, rows.count, sizeof *rows.list, by_importance);
     group(words, designs[0], &rows);
     leave_out(words, designs[0] != designs[1], &rows);
+    return rows;
+}
+
+/* ---- Of a sweep ---- */
+
+static const struct cs_sizing_service *service_in(const struct cs_sizing_step *step,
+                                                  const struct cs_target_row *row)
+{
+    return cs_sizing_find(step->sizing, row->services[0]->subject);
+}
+
+/* The step's verdict without its figures. */
+static enum cs_fixed_text verdict_in(const struct cs_sizing_step *step,
+                                     const struct cs_target_row *row)
+{
+    static const enum cs_fixed_text texts[] = {[CS_STANDING_NONE] = CS_T_FRONT_NO_TARGET,
+                                               [CS_STANDING_MET] = CS_T_FRONT_IS_MET,
+                                               [CS_STANDING_MET_UNCERTAIN] = CS_T_FRONT_IS_MET_IF,
+                                               [CS_STANDING_UNDECIDED] = CS_T_FRONT_IS_OPEN,
+                                               [CS_STANDING_MISSED] = CS_T_ASSESS_MISSED};
+    const struct cs_sizing_service *service = service_in(step, row);
+    return service != NULL && cs_is_missed_by_overlaps(service, row->kind)
+               ? CS_T_FRONT_IS_OVERLAP
+               : texts[cs_target_standing(service, row->kind)];
+}
+
+/* The values with this verdict: "5 to 20; 40". NULL: there are none. */
+static const char *say_values(const struct cs_document *words, const struct cs_sizing_sweep *sweep,
+                              const struct cs_target_row *row, enum cs_fixed_text verdict)
+{
+    const struct cs_sizing_step *end = sweep->steps + sweep->n_steps;
+    struct cs_short_list list = {0};
+    for (const struct cs_sizing_step *it = sweep->steps; it < end; it++) {
+        const struct cs_sizing_step *first = it;
+        if (verdict_in(first, row) != verdict) {
+            continue;
+        }
+        while (sweep->paths[1] == NULL && it + 1 < end && verdict_in(it + 1, row) == verdict) {
+            it++;
+        }
+        const char *last = cs_sweep_value(words, sweep, it);
+        cs_short_list_add(words, &list,
+                          it == first
+                              ? last
+                              : CS_SAID(words, it == first + 1 ? CS_T_ASSESS_AND : CS_T_SIZE_VALUES,
+                                        {"first", first->values[0]}, {"last", last}));
+    }
+    return cs_short_list_text(words, &list);
+}
+
+/* How far the step is from the target: lower is better. */
+static double distance_in(const struct cs_sizing_step *step, const struct cs_target_row *row)
+{
+    const struct cs_sizing_service *service = cs_judged(service_in(step, row), row->kind);
+    return service == NULL                       ? HUGE_VAL
+           : row->kind == CS_SIZING_AVAILABILITY ? service->downtime_us.value
+                                                 : cs_exceeded(service, row->kind);
+}
+
+static void judge_values(const struct cs_document *words, const struct cs_sizing_sweep *sweep,
+                         struct cs_target_row *row)
+{
+    static const enum cs_fixed_text verdicts[] = {CS_T_FRONT_IS_MET,     CS_T_FRONT_IS_MET_IF,
+                                                  CS_T_FRONT_IS_OVERLAP, CS_T_FRONT_IS_OPEN,
+                                                  CS_T_ASSESS_MISSED,    CS_T_FRONT_NO_TARGET};
+    const struct cs_sizing_step *best = sweep->steps;
+    bool is_alike = true;
+    for (const struct cs_sizing_step *it = best; it < sweep->steps + sweep->n_steps; it++) {
+        best = distance_in(it, row) < distance_in(best, row) ? it : best;
+        is_alike = is_alike && verdict_in(it, row) == verdict_in(sweep->steps, row);
+    }
+    const struct cs_sizing_service *service = service_in(best, row);
+    row->standings[0] = cs_target_standing(service, row->kind);
+    if (is_alike) {
+        row->results[0] = CS_SAID(words,
+                                  verdict_in(best, row) == CS_T_ASSESS_MISSED ? CS_T_SIZE_EVEN_WITH
+                                                                              : CS_T_SIZE_WITH_EACH,
+                                  {"result", cs_say_standing(words, service, row->kind)},
+                                  {"verdict", cs_doc_fixed(words, verdict_in(best, row))},
+                                  {"value", cs_sweep_value(words, sweep, best)});
+        return;
+    }
+    row->results[0] = NULL;
+    for (size_t i = 0; i < CS_LEN(verdicts); i++) {
+        const char *values = say_values(words, sweep, row, verdicts[i]);
+        row->results[0] = cs_join(
+            words, row->results[0], ". ",
+            values == NULL ? NULL : cs_join(words, cs_doc_fixed(words, verdicts[i]), ": ", values));
+    }
+}
+
+struct cs_target_rows cs_sweep_targets(const struct cs_document *words,
+                                       const struct cs_sizing_sweep *sweep)
+{
+    const struct cs_sizing *const designs[2] = {sweep->steps->sizing, sweep->steps->sizing};
+    const struct cs_target_rows rows = find_rows(words, designs, CS_SIZING_AVAILABILITY);
+    qsort(rows.list, rows.count, sizeof *rows.list, by_importance);
+    for (size_t i = 0; i < rows.count; i++) {
+        judge_values(words, sweep, &rows.list[i]);
+    }
     return rows;
 }

@@ -201,8 +201,8 @@ const char *cs_say_forced(const struct cs_document *words, const struct cs_sizin
               : NULL);
 }
 
-void cs_tell_operators(struct cs_document *draft, const struct cs_sizing *const *sizings,
-                       size_t count, bool has_letters)
+void cs_tell_forced(struct cs_document *draft, const struct cs_sizing *const *sizings, size_t count,
+                    bool has_letters)
 {
     const char *forced = NULL, *letters = NULL;
     cs_task_set tasks = 0;
@@ -223,12 +223,6 @@ void cs_tell_operators(struct cs_document *draft, const struct cs_sizing *const 
     }
     if (forced != NULL) {
         cs_doc_text(draft, CS_INK_PLAIN, cs_join(draft, is_common ? NULL : letters, ": ", forced));
-    }
-    for (size_t i = 0; i < count; i++) {
-        if (sizings[i]->operators != NULL) {
-            cs_doc_text(draft, CS_INK_PLAIN, sizings[i]->operators);
-            return;
-        }
     }
 }
 
@@ -281,4 +275,14 @@ const char *cs_say_basis(const struct cs_document *words, const struct cs_sizing
     return CS_SAID(words, count == 1 ? CS_T_FRONT_SIMULATED : CS_T_FRONT_SIMULATED_EACH,
                    {"years", cs_say_simulated_years(words->arena, years)},
                    {"rates", say_rates(words, sizings, count)});
+}
+
+const char *cs_say_premises(const struct cs_document *words, const struct cs_sizing *const *sizings,
+                            size_t count)
+{
+    const char *operators = NULL;
+    for (size_t i = 0; operators == NULL && i < count; i++) {
+        operators = sizings[i]->operators;
+    }
+    return cs_join(words, cs_say_basis(words, sizings, count), " ", operators);
 }

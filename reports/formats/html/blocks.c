@@ -163,9 +163,6 @@ static bool draw(struct cs_text *out, const struct cs_document *document,
     case CS_PICTURE_TIMELINE:
         write_timeline(out, document, block);
         return true;
-    case CS_PICTURE_PHASES:
-        write_sheets(out, document, block);
-        return true;
     case CS_PICTURE_DESIGN:
         return cs_svg_design(out, block->of, block->words[0].text);
     case CS_PICTURE_OWN:
@@ -175,6 +172,7 @@ static bool draw(struct cs_text *out, const struct cs_document *document,
         return cs_svg_phases_brief(out, block->of, CS_BRIEF_WIDTH, block->words[0].text);
     case CS_PICTURE_DESIGN_BRIEF:
         return cs_svg_design_brief(out, block->of, CS_BRIEF_HALF_WIDTH, block->words[0].text);
+    case CS_PICTURE_PHASES:
     case CS_PICTURE_OUTAGES:
     case CS_PICTURE_SLIDE:
         break;

@@ -171,7 +171,8 @@ Test(subjects, a_choice_that_plausible_rates_reverse_is_too_close_to_call)
 #define SCREEN                                                                                     \
     " --years 200 --json | jq -r '.screen | .choice, .tooClose, .recommendations[].title'"
     EXPECT(INIT("a.json", "--nodes SERVER") INIT("b.json", "") "@ compare a.json b.json" SCREEN,
-           "null\ntrue\nThe choice between A and B is too close to call\nFind out the MTTR of "
+           "null\ntrue\nThe choice between A and B is too close to call\nFind out the repair time "
+           "after "
            "storage failure");
     EXPECT("@ compare b.json --with Failures.StorageFailure.Every=never" SCREEN,
            "B\nfalse\nChoose design B");
@@ -180,7 +181,7 @@ Test(subjects, a_choice_that_plausible_rates_reverse_is_too_close_to_call)
 /* What B saves at the longer end of the MTBF, against what it saves when that MTBF is entered. */
 #define AS_ENTERED(change, rate)                                                                   \
     "said=$(@ compare d.json --with '" change "' --years 200 --width 999 | "                       \
-    "sed -n 's/^Find out the MTTR .* B has \\([0-9]*\\) min.* less downtime .*/\\1/p'); "          \
+    "sed -n 's/^Find out the repair time .* B has \\([0-9]*\\) min.* less downtime .*/\\1/p'); "          \
     "found=$(@ compare d.json --with '" change "' --set Failures." rate " --years 600 | "          \
     "sed -n '1s/.* saves \\([0-9]*\\) min.*/\\1/p'); echo $said $found; "                          \
     "[ $((said - found)) -le 1 ] && [ $((found - said)) -le 1 ] && [ $said -gt 2 ] && echo same"
@@ -192,9 +193,9 @@ Test(subjects, a_whole_and_its_parts_are_one_uncertain_value)
     EXPECT(AS_ENTERED("Networks[Public].Switches=[S1,S2]", "NetworkFailure.Repair=31m"), "same");
     EXPECT("@ compare d.json --set 'Storage.Controllers=[A,B]' --with Storage.Controllers=null "
            "--years 100 --width 999",
-           "MTTR of storage failure. If it is 3 h 13 min, B has 35 min more");
+           "repair time after storage failures. If it is 3 h 13 min, B has 35 min more");
     EXPECT("@ compare d.json --with Failures.StorageFailure.Every=30y --years 100 --width 999",
-           "MTBF of storage failure in A.");
+           "time between storage failures in A.");
 }
 
 Test(subjects, a_sweep_has_a_figure_and_a_verdict_for_each_target)
@@ -202,6 +203,6 @@ Test(subjects, a_sweep_has_a_figure_and_a_verdict_for_each_target)
     EXPECT(
         INIT("d.json", "--recording-servers 2 --target Recording=99.95% --target 'Log in=99%'") //
         "@ sweep d.json --vary Failures.ComputerHardware.Every=2y,10y --years 100 --width 999",
-        "Recording (each of 2 servers) meets its target of 99.95 % from 10y on.",
-        "Log-in meets its target of 99 % with each value.", "  Log in\n");
+        "99.95 % (4 h 23 min)  Met, uncertain: 10y. Missed: 2y\n",
+        "99 % (3 d 16 h)       Met, with every value\n", "  Log in\n");
 }

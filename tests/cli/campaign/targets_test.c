@@ -87,8 +87,8 @@ Test(years_targets, can_differ_by_type_of_failure)
 Test(years_targets, say_which_assumption_decides)
 {
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.96%' --width 999",
-           "The target is met in 1 of 10 plausible cases.", "Plausible range: 3 to 15 h a year.",
-           "Find out first: the MTBF of storage failure (assumed: 5 years).");
+           "rates give 3 to 15 h a year, and meet the target in 1 of 10 cases.",
+           "Find out first: the time between storage failures (assumed: 5 years).");
 }
 
 Test(years_targets, are_in_files_and_survive_a_merge)
@@ -125,12 +125,11 @@ Test(years_targets, tell_designs_and_values_apart)
     "@ sweep " GUIDE " --years 300 --vary "                                                        \
     "'Failures.StorageFailure.Every=exponential(1y),exponential(5y),exponential(25y)' --quiet "    \
     "--width 999 --target 'Log in="
-    EXPECT(SWEEP "99.95%'", "Log-in meets its target of 99.95 % from exponential(25y) on. ");
-    EXPECT(SWEEP "99.96%' --method plain",
-           "No value is certain to meet the target of 99.96 % for log-in.",
-           "Undecided with exponential(25y): more simulated years would decide.\n");
-    EXPECT(SWEEP "99%'", "Log-in meets its target of 99 % with each value.\n");
-    EXPECT(SWEEP "99.999%'", "Log-in misses its target of 99.999 % with every value.\n");
+    EXPECT(SWEEP "99.95%'",
+           "Met, uncertain: exponential(25y). Missed: exponential(1y) and exponential(5y)\n");
+    EXPECT(SWEEP "99.96%' --method plain", "  Undecided: exponential(25y). Missed: ");
+    EXPECT(SWEEP "99%'", "99 % (3 d 16 h)  Met, with every value\n");
+    EXPECT(SWEEP "99.999%'", "99.999 % (5 min 15 s)  Missed by ");
 }
 
 Test(years_targets, fit_the_first_screen)
