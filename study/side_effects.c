@@ -426,7 +426,7 @@ static const char *summary_of(struct cs_arena *arena, const struct cs_side_effec
     }
     const struct cs_side_effect *worst = effects->list;
     const char *after = worst->lasts ? language->texts[CS_T_ADVICE_UNTIL_SOMEBODY]
-                                     : CS_FILLED(arena, language, CS_T_ADVICE_FOR_SPAN,
+                                     : CS_FILLED(arena, language, CS_T_FOR_SPAN,
                                                  {"span", span_text(arena, worst->after)});
     const char *effect = CS_FILLED(
         arena, language, worst->before == 0 ? CS_T_ADVICE_NEW_OUTAGE : CS_T_ADVICE_LONGER_OUTAGE,

@@ -244,8 +244,8 @@ static void add_test(const struct layout *layout, const struct cs_acceptance_tes
 {
     struct cs_document *document = layout->document;
     cs_doc_heading(document,
-                   SAY(layout, CS_T_PLAN_NUMBERED,
-                       {"number", cs_doc_number(document, test->number)}, {"title", test->title}));
+                   SAY(layout, CS_T_NUMBERED, {"number", cs_doc_number(document, test->number)},
+                       {"title", test->title}));
     cs_doc_set_more(document, test->source == NULL
                                   ? test->purpose
                                   : SAY(layout, CS_T_PLAN_WITH_SOURCE, {"purpose", test->purpose},
@@ -260,7 +260,7 @@ static void add_test(const struct layout *layout, const struct cs_acceptance_tes
         cs_doc_fact(document, CS_T_PLAN_BACK, cs_doc_fixed(document, CS_T_PLAN_NOTHING));
     }
     cs_doc_fact(document, CS_T_PLAN_LIMIT, test->not_proven);
-    cs_doc_fact(document, CS_T_PLAN_RESULT, cs_doc_fixed(document, CS_T_PLAN_BLANKS));
+    cs_doc_fact(document, CS_T_RESULT, cs_doc_fixed(document, CS_T_PLAN_BLANKS));
 }
 
 /* ---- The overview ---- */
@@ -323,8 +323,8 @@ static const char *interruption_of(const struct layout *layout,
                                    const struct cs_acceptance_test *test)
 {
     return test->n_outages == 0
-               ? cs_doc_fixed(layout->document, CS_T_PLAN_NO_INTERRUPTION)
-               : SAY(layout, CS_T_PLAN_UP_TO,
+               ? cs_doc_fixed(layout->document, CS_T_NONE)
+               : SAY(layout, CS_T_UP_TO_MOST,
                      {"most", span(layout, test->outages[test->n_outages - 1].most)});
 }
 
@@ -333,12 +333,12 @@ static void add_overview(const struct layout *layout)
     struct cs_document *document = layout->document;
     const struct cs_acceptance_plan *plan = layout->report->plan;
     const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_PLAN_NUMBER), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_NUMBER_COLUMN), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_PLAN_TEST), CS_ALIGN_START, 1},
         {cs_doc_fixed(document, CS_T_PLAN_BEGINS), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_PLAN_TAKES), CS_ALIGN_END, 0},
-        {cs_doc_fixed(document, CS_T_PLAN_INTERRUPTION), CS_ALIGN_END, 0},
-        {cs_doc_fixed(document, CS_T_PLAN_RESULT), CS_ALIGN_START, 0}};
+        {cs_doc_fixed(document, CS_T_INTERRUPTION), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_RESULT), CS_ALIGN_START, 0}};
     begin(layout, "schedule", CS_T_PLAN_SCHEDULE);
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t i = 0; i < plan->n_tests; i++) {
@@ -362,7 +362,7 @@ static void add_overview(const struct layout *layout)
 
 static void add_left_out(const struct layout *layout)
 {
-    begin(layout, "not-tested", CS_T_PLAN_LEFT_OUT);
+    begin(layout, "not-tested", CS_T_NOT_TESTED);
     cs_doc_list(layout->document);
     for (size_t i = 0; i < layout->report->plan->n_left_out; i++) {
         cs_doc_add(layout->document, layout->report->plan->left_out[i], CS_INK_PLAIN, 0);

@@ -53,7 +53,7 @@ static const char *say_present(const struct cs_document *words,
                                const struct cs_assessment *assessment)
 {
     return cs_doc_fixed(words,
-                        assessment->n_steps > 0 ? CS_T_WAYS_OTHER_PRESENT : CS_T_ASSESS_BEFORE);
+                        assessment->n_steps > 0 ? CS_T_WAYS_OTHER_PRESENT : CS_T_AS_DESIGNED);
 }
 
 static void add_total(const struct cs_assessment_layout *layout, const char *title,
@@ -75,7 +75,7 @@ void cs_assessment_add_totals(const struct cs_assessment_layout *layout)
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, other->is_installed ? CS_T_WAYS_FROM_PRESENT : CS_T_WAYS_BUILT_NEW),
          CS_ALIGN_START, 3},
-        {cs_doc_fixed(document, CS_T_WAYS_ROW_EDITION), CS_ALIGN_START, 0},
+        {cs_doc_fixed(document, CS_T_SQL_SERVER), CS_ALIGN_START, 0},
         {cs_doc_fixed(document, CS_T_ASSESS_COST), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_WAYS_ROW_TARGETS), CS_ALIGN_END, 0}};
     const char *title = cs_doc_fixed(document, way->type->title);

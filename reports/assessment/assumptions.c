@@ -65,7 +65,7 @@ void cs_assessment_add_doubts(const struct cs_assessment_layout *layout)
     size_t count = 0;
     const struct cs_range_row *rows = cs_assessment_range_rows(layout->summary, &count);
     cs_summary_section(document, "sensitivity", cs_doc_fixed(document, CS_T_ASSESS_DOUBTS),
-                       cs_doc_fixed(document, CS_T_ASSESS_DOUBTS_ARE));
+                       cs_doc_fixed(document, CS_T_DOWNTIME_PER_YEAR));
     cs_tell_ranges(document, rows, count);
 }
 
@@ -75,8 +75,7 @@ void cs_assessment_add_assumptions(const struct cs_assessment_layout *layout)
     const struct cs_assessment *assessment = layout->summary->assessment;
     const struct cs_sizing *sizings[] = {assessment->before.sizing, assessment->after.sizing};
     const char *command = layout->summary->report->command;
-    cs_summary_section(document, "assumptions", cs_doc_fixed(document, CS_T_ASSESS_ASSUMPTIONS),
-                       cs_doc_fixed(document, CS_T_ASSESS_ASSUMPTIONS_ARE));
+    cs_doc_section(document, "assumptions", CS_T_ASSUMPTIONS);
     const char *labels[] = {cs_doc_fixed(document, CS_T_ASSESS_ONLY_BEFORE),
                             cs_doc_fixed(document, CS_T_ASSESS_ONLY_AFTER_CHANGES)};
     cs_tell_failures(document, (struct cs_rated_designs){sizings, CS_BOTH, labels}, true);

@@ -67,8 +67,8 @@ static void add_services(const struct cs_assessment_layout *layout)
     struct cs_document *document = layout->document;
     const struct service_rows rows = find_rows(layout);
     int sides = cs_assessment_sides(layout);
-    const char *share = cs_doc_fixed(document, CS_T_ASSESS_AVAILABILITY);
-    const struct cs_column columns[] = {{cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 1},
+    const char *share = cs_doc_fixed(document, CS_T_AVAILABILITY);
+    const struct cs_column columns[] = {{cs_doc_fixed(document, CS_T_SERVICE), CS_ALIGN_START, 1},
                                         {cs_assessment_side(document, CS_BEFORE), CS_ALIGN_END, 0},
                                         {share, CS_ALIGN_END, 0},
                                         {cs_assessment_side(document, CS_AFTER), CS_ALIGN_END, 0},
@@ -158,7 +158,7 @@ void cs_assessment_add_availability(const struct cs_assessment_layout *layout)
     struct cs_document *document = layout->document;
     const struct cs_assessment_summary *summary = layout->summary;
     bool has_section = false;
-    cs_summary_section(document, "availability", cs_doc_fixed(document, CS_T_ASSESS_AVAILABILITY),
+    cs_summary_section(document, "availability", cs_doc_fixed(document, CS_T_AVAILABILITY),
                        cs_say_unit(document, &summary->assessment->before.sizing, 1));
     add_services(layout);
     if (has_video(summary->assessment->before.sizing)) {
@@ -170,7 +170,7 @@ void cs_assessment_add_availability(const struct cs_assessment_layout *layout)
         }
         if (!has_section) {
             cs_summary_section(document, "causes", cs_doc_fixed(document, CS_T_FRONT_CAUSES),
-                               cs_doc_fixed(document, CS_T_SIZE_STRIKES));
+                               cs_doc_fixed(document, CS_T_PER_YEAR));
             has_section = true;
         }
         add_causes(layout, s);

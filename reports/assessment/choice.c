@@ -154,7 +154,7 @@ static const char *say_dropped(const struct cs_assessment_summary *summary,
     }
     return count == 0 ? NULL
                       : CS_SAID(words, CS_T_ASSESS_NUMBERS, {"count", cs_doc_number(words, count)},
-                                {"numbers", cs_say_series(words, numbers, count, CS_T_ASSESS_AND)});
+                                {"numbers", cs_say_series(words, numbers, count, CS_T_AND_LAST)});
 }
 
 static void add_alternative(struct cs_assessment_summary *summary,

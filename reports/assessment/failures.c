@@ -71,7 +71,7 @@ static void describe(const struct misses *misses, struct miss *miss, int side)
     }
     const struct cs_weak_outage *outage = find_outage(failure, miss->outage->service->id);
     miss->missed[side] = outage != NULL && outage->missed;
-    miss->texts[side] = outage == NULL ? cs_doc_fixed(document, CS_T_ASSESS_NO_OUTAGE)
+    miss->texts[side] = outage == NULL ? cs_doc_fixed(document, CS_T_NO_OUTAGE)
                                        : cs_weak_worst(&misses->words, outage);
 }
 
@@ -170,8 +170,8 @@ static void add_table(const struct cs_assessment_layout *layout)
     const struct misses misses = find_misses(layout);
     int sides = cs_assessment_sides(layout);
     const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_WEAK_FAILURE), CS_ALIGN_START, 7},
-        {cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 3},
+        {cs_doc_fixed(document, CS_T_FAILURE), CS_ALIGN_START, 7},
+        {cs_doc_fixed(document, CS_T_SERVICE), CS_ALIGN_START, 3},
         {cs_doc_fixed(document, CS_T_WEAK_ALLOWED), CS_ALIGN_END, 0},
         {cs_assessment_side(document, CS_BEFORE), CS_ALIGN_START, 5},
         {cs_assessment_side(document, CS_AFTER), CS_ALIGN_START, 5}};
@@ -201,7 +201,7 @@ static void add_data_loss(const struct cs_assessment_layout *layout)
         if (row->goal->kind == CS_GOAL_DATA_LOSS && standing->n_missed_by > 0) {
             cs_doc_text(document, CS_INK_PLAIN,
                         CS_SAID(document, CS_T_WAYS_TITLED,
-                                {"name", cs_doc_fixed(document, CS_T_ASSESS_BEFORE)},
+                                {"name", cs_doc_fixed(document, CS_T_AS_DESIGNED)},
                                 {"value", cs_say_missed_by(layout->summary, row, CS_BEFORE)}));
         }
     }

@@ -8,8 +8,7 @@ const char *cs_say_downtime(const struct cs_document *words, const struct cs_est
     const struct cs_sizing_service service = {.downtime_us = *downtime,
                                               .seen = downtime->value > 0};
     bool is_none = downtime->value == 0 && !(downtime->high > 0) && downtime->known;
-    return is_none ? cs_doc_fixed(words, CS_T_FRONT_NO_DOWNTIME)
-                   : cs_service_downtime(words, &service);
+    return is_none ? cs_doc_fixed(words, CS_T_NONE) : cs_service_downtime(words, &service);
 }
 
 const char *cs_say_counted(const struct cs_document *words, size_t count, enum cs_fixed_text text)

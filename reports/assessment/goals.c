@@ -81,8 +81,8 @@ static void sort(const struct cs_assessment *assessment, struct cs_goal_rows *ro
 const char *cs_say_result(const struct cs_document *words, enum cs_target_result result,
                           const char *value)
 {
-    static const enum cs_fixed_text texts[] = {CS_T_FRONT_IS_MET, CS_T_ASSESS_UNTESTED,
-                                               CS_T_FRONT_IS_OPEN, CS_T_ASSESS_MISSED};
+    static const enum cs_fixed_text texts[] = {CS_T_MET, CS_T_NOT_TESTED, CS_T_TARGET_OPEN,
+                                               CS_T_MISSED};
     const char *text = cs_doc_fixed(words, result == CS_TARGET_UNCERTAIN ? CS_T_FRONT_IS_MET_IF
                                                                          : texts[gravity(result)]);
     return result == CS_TARGET_NONE || value == NULL

@@ -74,9 +74,8 @@ CS_MUST_USE bool cs_assessment_chart_draw(const struct cs_assessment_summary *su
 /* The cost of another architecture beside that of the design, and its risks; there must be one. */
 void cs_assessment_add_totals(const struct cs_assessment_layout *layout);
 
-/* Whether recording is among the subjects. If not, the worst single failure that stops it even
- * with the changes, as sentences; else NULL. */
-bool cs_assesses_recording(const struct cs_assessment *assessment);
+/* Unless recording is among the subjects: the worst single failure that stops it even with the
+ * changes, as sentences; else NULL. */
 const char *cs_say_recording_risk(const struct cs_assessment_layout *layout);
 
 #endif

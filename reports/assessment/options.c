@@ -60,47 +60,40 @@ static const char *say_effect(const struct cs_assessment_summary *summary,
                    cs_say_single_gains(summary, assessment->before.combination, alone, true));
 }
 
-static bool is_remedy(const struct cs_upgrade *upgrade, const char *id)
+/* Whether the option alone is estimated to do anything for a subject or a limit. */
+static bool helps(const struct cs_assessment_summary *summary, const struct cs_upgrade *upgrade)
 {
-    return strcspn(upgrade->id, ":") == strlen(id) && strncmp(upgrade->id, id, strlen(id)) == 0;
+    const struct cs_assessment *assessment = summary->assessment;
+    const struct cs_combination *before = assessment->before.combination;
+    const struct cs_combination *alone = find_alone(assessment, upgrade);
+    bool does = alone != NULL && cs_say_single_gains(summary, before, alone, true) != NULL;
+    for (size_t s = 0; alone != NULL && s < assessment->n_subjects; s++) {
+        does = does || (alone->downtimes[s].value < before->downtimes[s].value &&
+                        say_difference(summary, s, alone) != NULL);
+    }
+    return does;
 }
 
-static const char *say_no_effect(const struct cs_assessment_summary *summary,
-                                 const struct cs_upgrade *upgrade)
+static const char *say_no_effect(const struct cs_assessment_summary *summary)
 {
     const struct cs_document *words = summary->words;
-    const struct cs_assessment *assessment = summary->assessment;
-    const char **names = CS_NEW_ARRAY(words->arena, const char *, assessment->n_subjects + 1);
-    for (size_t s = 0; s < assessment->n_subjects; s++) {
+    const size_t count = summary->assessment->n_subjects;
+    const char **names = CS_NEW_ARRAY(words->arena, const char *, count + 1);
+    for (size_t s = 0; s < count; s++) {
         names[s] = summary->subjects[s].in_text;
     }
-    if (!cs_assesses_recording(assessment) && is_remedy(upgrade, "standby")) {
-        return cs_doc_fixed(words, CS_T_ASSESS_FOR_RECORDING);
-    }
-    const char *list = cs_say_series(words, names, assessment->n_subjects, CS_T_ASSESS_OR);
-    /* A virtual machine does remove a cause, and its drawback names the one that it adds. */
-    return cs_join(words, CS_SAID(words, CS_T_ASSESS_NO_EFFECT, {"list", list}), " ",
-                   is_remedy(upgrade, "virtual-machine") ? upgrade->drawback : NULL);
+    return CS_SAID(words, CS_T_ASSESS_NO_EFFECT,
+                   {"list", cs_say_series(words, names, count, CS_T_ASSESS_OR)});
 }
 
-static void add_option(struct cs_document *document, const struct cs_upgrade *upgrade,
-                       const char *effect)
-{
-    cs_tell_cell(document, upgrade->title);
-    cs_tell_cell(document, upgrade->price.text == NULL && upgrade->price.purchases > 0
-                               ? cs_doc_fixed(document, CS_T_ASSESS_NO_PRICE)
-                               : cs_say_price(document, &upgrade->price));
-    cs_tell_cell(document, effect);
-}
-
-/* A short report leaves out the options that it has no effect for. */
+/* A short report leaves out the options that don't help. */
 static bool is_listed(const struct cs_assessment_layout *layout, const struct cs_upgrade *it)
 {
     const struct cs_assessment *assessment = layout->summary->assessment;
     return !cs_combination_has(assessment->after.combination, it) &&
            (it->excluded != NULL ? strcmp(it->excluded, "forbidden") == 0
                                  : layout->is_terminal || layout->document->cover->is_full ||
-                                       find_alone(assessment, it) != NULL);
+                                       helps(layout->summary, it));
 }
 
 static void add_table(const struct cs_assessment_layout *layout)
@@ -114,24 +107,17 @@ static void add_table(const struct cs_assessment_layout *layout)
         {cs_doc_fixed(document, CS_T_ADVICE_EFFECT), CS_ALIGN_START, 1}};
     bool has_estimates = false;
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
-    const struct cs_upgrade **useless = CS_NEW_ARRAY(document->arena, const struct cs_upgrade *,
-                                                     assessment->n_upgrades + 1);
-    size_t n_useless = 0;
-    for (size_t i = 0; i < assessment->n_upgrades; i++) {
-        const struct cs_upgrade *it = &assessment->upgrades[i];
-        if (!is_listed(layout, it)) {
-            continue;
+    for (const struct cs_upgrade *it = assessment->upgrades;
+         it < assessment->upgrades + assessment->n_upgrades; it++) {
+        if (is_listed(layout, it)) {
+            const char *effect = say_effect(summary, it);
+            has_estimates = has_estimates || find_alone(assessment, it) != NULL;
+            cs_tell_cell(document, it->title);
+            cs_tell_cell(document, cs_say_price(document, &it->price));
+            cs_tell_cell(document, effect != NULL ? effect
+                                                  : cs_join(document, say_no_effect(summary), " ",
+                                                            it->drawback));
         }
-        has_estimates = has_estimates || find_alone(assessment, it) != NULL;
-        const char *effect = say_effect(summary, it);
-        if (effect == NULL) {
-            useless[n_useless++] = it;
-        } else {
-            add_option(document, it, effect);
-        }
-    }
-    for (size_t i = 0; i < n_useless; i++) {
-        add_option(document, useless[i], say_no_effect(summary, useless[i]));
     }
     if (!cs_doc_drop_if_empty(document) && has_estimates) {
         cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_ASSESS_OPTIONS_ARE));

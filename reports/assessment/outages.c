@@ -17,13 +17,13 @@ const char *cs_say_worst(const struct cs_document *words, const struct cs_goal *
                          const struct cs_single_standing *standing)
 {
     static const enum cs_fixed_text ends[CS_RECOVERIES] = {
-        CS_T_WEAK_AT_LEAST, CS_T_WEAK_UNTIL_MANUAL, CS_T_WEAK_UNTIL_REPAIR, CS_T_WEAK_UNTIL_NONE};
+        CS_T_AT_LEAST, CS_T_WEAK_UNTIL_MANUAL, CS_T_UNTIL_ITS_REPAIR, CS_T_WEAK_UNTIL_NONE};
     const struct cs_weak_words weak = weak_words(words);
     if (goal->types == 0 && standing->lasts) {
-        return cs_doc_fixed(words, CS_T_ASSESS_UNLIMITED);
+        return cs_doc_fixed(words, CS_T_ALL_DATA);
     }
     if (standing->value == 0) {
-        return cs_doc_fixed(words, CS_T_FRONT_NO_DOWNTIME);
+        return cs_doc_fixed(words, CS_T_NONE);
     }
     const char *span = cs_weak_span(&weak, standing->value);
     if (standing->lasts) {
@@ -65,8 +65,7 @@ static const char *say_outcome(const struct cs_assessment_summary *summary,
 {
     const struct cs_document *words = summary->words;
     return standing->value == 0 && goal->types != 0
-               ? cs_doc_fixed(words,
-                              goal->unstored != NULL ? CS_T_ASSESS_NO_LOSS : CS_T_ASSESS_NO_OUTAGE)
+               ? cs_doc_fixed(words, goal->unstored != NULL ? CS_T_ASSESS_NO_LOSS : CS_T_NO_OUTAGE)
                : with_frequency(summary, goal, cs_say_worst(words, goal, standing), standing);
 }
 
@@ -213,10 +212,9 @@ static const char *say_gain(const struct cs_assessment_summary *summary, const s
     const char *texts[CS_BOTH];
     for (int side = 0; side < CS_BOTH; side++) {
         const struct cs_single_standing *it = both[side];
-        texts[side] = by_count || is_same_loss         ? cs_doc_number(words, it->n_missed_by)
-                      : text == CS_T_ASSESS_GAIN_OFTEN ? say_frequency(summary, goal, it->misses)
-                      : it->result == CS_TARGET_UNDECIDED
-                          ? cs_doc_fixed(words, CS_T_ASSESS_NOT_KNOWN)
+        texts[side] = by_count || is_same_loss            ? cs_doc_number(words, it->n_missed_by)
+                      : text == CS_T_ASSESS_GAIN_OFTEN    ? say_frequency(summary, goal, it->misses)
+                      : it->result == CS_TARGET_UNDECIDED ? cs_doc_fixed(words, CS_T_IS_UNKNOWN)
                       : it->value > 0 && to->result == CS_TARGET_MET
                           ? cs_say_worst(words, goal, it)
                           : say_outcome(summary, goal, it);

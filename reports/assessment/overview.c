@@ -42,7 +42,7 @@ static void add_changes(const struct cs_assessment_layout *layout)
         {cs_doc_fixed(document, CS_T_ASSESS_CHANGE), CS_ALIGN_START, 5},
         {cs_doc_fixed(document, CS_T_ASSESS_PROTECTS), CS_ALIGN_START, 3},
         {cs_doc_fixed(document, CS_T_ASSESS_COST), CS_ALIGN_END, 0}};
-    cs_doc_section(document, "changes", CS_T_ASSESS_STEPS);
+    cs_doc_section(document, "changes", CS_T_RECOMMENDED_CHANGES);
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t i = 0; i < summary->assessment->n_steps; i++) {
         const struct cs_change_row *row = &summary->steps[i];

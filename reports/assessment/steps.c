@@ -104,7 +104,7 @@ static const char *say_title(const struct cs_document *words, const struct cs_up
         if (!step->upgrades[i]->is_users && next[0] >= 'A' && next[0] <= 'Z') {
             next[0] = (char)(next[0] - 'A' + 'a');
         }
-        title = CS_SAID(words, CS_T_ASSESS_TOGETHER, {"first", title}, {"second", next});
+        title = CS_SAID(words, CS_T_AND_ALSO, {"first", title}, {"second", next});
     }
     return title;
 }
@@ -116,26 +116,8 @@ static const char *say_against(const struct cs_document *words, const struct cs_
     for (size_t i = 0; i < step->n_removes; i++) {
         plurals[i] = cs_plural_of(words->arena, step->removes[i]);
     }
-    return step->n_removes > 0 ? cs_say_series(words, plurals, step->n_removes, CS_T_ASSESS_AND)
+    return step->n_removes > 0 ? cs_say_series(words, plurals, step->n_removes, CS_T_AND_LAST)
                                : step->upgrades[0]->removes;
-}
-
-static const char *say_cause(const struct cs_document *words, const struct cs_upgrade_step *step,
-                             const char *number)
-{
-    const struct cs_upgrade *upgrade = step->upgrades[0];
-    const char *causes = say_against(words, step);
-    const char *aim = causes == NULL
-                          ? NULL
-                          : CS_SAID(words,
-                                    step->n_removes > 0 ? CS_T_ASSESS_REMOVES : CS_T_ASSESS_AGAINST,
-                                    {"causes", causes});
-    if (upgrade->is_correction) {
-        const char *corrects = cs_doc_fixed(words, CS_T_ASSESS_CORRECTS);
-        aim = aim == NULL ? corrects
-                          : CS_SAID(words, CS_T_ASSESS_AND, {"first", corrects}, {"last", aim});
-    }
-    return aim == NULL ? NULL : CS_SAID(words, CS_T_ASSESS_AIM, {"number", number}, {"aim", aim});
 }
 
 /* A sentence for each subject that has more downtime in the second design; NULL: there is none. */
@@ -160,8 +142,7 @@ static const char *say_harm(const struct cs_assessment_summary *summary,
 
 /* Sentences on what the step is for, and whom it harms; NULL: nothing is known. */
 static const char *say_reason(const struct cs_assessment_summary *summary,
-                              const struct cs_combination *from, const struct cs_upgrade_step *step,
-                              const char *number)
+                              const struct cs_combination *from, const struct cs_upgrade_step *step)
 {
     const struct cs_document *words = summary->words;
     const char *flaw = step->upgrades[0]->flaw;
@@ -172,9 +153,13 @@ static const char *say_reason(const struct cs_assessment_summary *summary,
         is_same = is_same && step->is_same[s];
     }
     if (is_same && flaw != NULL) {
-        return CS_SAID(words, CS_T_ASSESS_CORRECTS_ONLY, {"number", number}, {"flaw", flaw});
+        return CS_SAID(words, CS_T_ASSESS_CORRECTS_ONLY, {"flaw", flaw});
     }
-    return cs_join(words, gains != NULL ? gains : say_cause(words, step, number), " ", harm);
+    return cs_join(words,
+                   gains == NULL && step->upgrades[0]->is_correction
+                       ? cs_doc_fixed(words, CS_T_ASSESS_CORRECTS)
+                       : gains,
+                   " ", harm);
 }
 
 static const char *say_target(const struct cs_assessment_summary *summary, size_t place)
@@ -224,7 +209,7 @@ static const char *say_limited_types(const struct cs_assessment_summary *summary
             has_place = type >= CS_AFTER_RACK;
         }
     }
-    return has_place ? cs_say_series(summary->words, names, count, CS_T_ASSESS_AND) : NULL;
+    return has_place ? cs_say_series(summary->words, names, count, CS_T_AND_LAST) : NULL;
 }
 
 /* Why a purchase is made that no target needs to get within its limit; NULL: one does. */
@@ -257,7 +242,7 @@ static struct cs_change_row step_row(const struct cs_assessment_summary *summary
     const struct cs_combination *from = cs_step_reached(summary->assessment, place);
     struct cs_change_row row = row_of(summary, from, step->reached, step->is_same);
     row.number = cs_doc_number(words, place + 1);
-    const char *reason = cs_join(words, say_reason(summary, from, step, row.number), " ",
+    const char *reason = cs_join(words, say_reason(summary, from, step), " ",
                                  say_progress(summary, place));
     const char *effect = NULL;
     for (size_t i = 0; i < step->n_upgrades; i++) {
@@ -290,7 +275,7 @@ void cs_select_steps(struct cs_assessment_summary *summary)
     }
     summary->shows_losses = shows_losses(assessment);
     summary->start = row_of(summary, NULL, first, NULL);
-    summary->start.title = cs_doc_fixed(words, CS_T_ASSESS_BEFORE);
+    summary->start.title = cs_doc_fixed(words, CS_T_AS_DESIGNED);
     summary->steps = CS_NEW_ARRAY(words->arena, struct cs_change_row, assessment->n_steps + 1);
     for (size_t i = 0; i < assessment->n_steps; i++) {
         summary->steps[i] = step_row(summary, i);

@@ -52,7 +52,7 @@ struct cs_change_row {
     const char *gain, *downtime; /* of the assessment's `lead` */
     const char *met;             /* "2 of 3" targets */
     const char *against;         /* what it protects against: "service hangs" */
-    const char *reason;          /* sentences: its gain for single failures, else what it removes */
+    const char *reason;          /* sentences: its gain for single failures, and whom it harms */
     const char *effect;          /* sentences: its drawbacks */
     bool meets_all;
 };

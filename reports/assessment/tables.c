@@ -5,7 +5,7 @@ enum { SUBJECT_COLUMNS = 3 }; /* further subjects go into further tables */
 
 const char *cs_assessment_side(const struct cs_document *document, int side)
 {
-    return cs_doc_fixed(document, side == CS_BEFORE ? CS_T_ASSESS_BEFORE : CS_T_ASSESS_AFTER);
+    return cs_doc_fixed(document, side == CS_BEFORE ? CS_T_AS_DESIGNED : CS_T_ASSESS_AFTER);
 }
 
 int cs_assessment_sides(const struct cs_assessment_layout *layout)
@@ -36,7 +36,7 @@ static void add_figures(const struct cs_assessment_layout *layout, size_t first,
     const struct cs_assessment_summary *summary = layout->summary;
     struct cs_column columns[SUBJECT_COLUMNS + 2] = {
         {cs_doc_fixed(document,
-                      summary->shows_losses ? CS_T_ASSESS_STEPS_LOSE : CS_T_ASSESS_DOUBTS_ARE),
+                      summary->shows_losses ? CS_T_ASSESS_STEPS_LOSE : CS_T_DOWNTIME_PER_YEAR),
          CS_ALIGN_START, 1}};
     for (size_t i = 0; i < count; i++) {
         columns[1 + i] = (struct cs_column){summary->subjects[first + i].name, CS_ALIGN_END, 1};

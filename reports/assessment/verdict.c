@@ -176,7 +176,7 @@ static void select_without_targets(struct cs_assessment_summary *summary)
         summary->answer = CS_SAID(
             words, CS_T_ASSESS_REDUCES,
             {"changes", cs_say_changes(summary, assessment->after.combination)},
-            {"span", cs_say_series(words, after, count, CS_T_ASSESS_AND)});
+            {"span", cs_say_series(words, after, count, CS_T_AND_LAST)});
     }
     summary->sentence = cs_doc_fixed(words, assessment->n_untested > 0 ? CS_T_ASSESS_MEETS_UNTESTED
                                             : has_steps                ? CS_T_ASSESS_NO_TARGETS

@@ -15,7 +15,7 @@ static const struct cs_weak_summary *summarize(const struct cs_assessment_layout
     return cs_weak_summary_for_page(arena, report);
 }
 
-bool cs_assesses_recording(const struct cs_assessment *assessment)
+static bool assesses_recording(const struct cs_assessment *assessment)
 {
     bool does = false;
     for (size_t s = 0; s < assessment->n_subjects; s++) {
@@ -27,7 +27,7 @@ bool cs_assesses_recording(const struct cs_assessment *assessment)
 const char *cs_say_recording_risk(const struct cs_assessment_layout *layout)
 {
     if (layout->summary->designs[CS_AFTER]->points == NULL ||
-        cs_assesses_recording(layout->summary->assessment)) {
+        assesses_recording(layout->summary->assessment)) {
         return NULL;
     }
     const struct cs_weak_list *list = &summarize(layout, CS_AFTER)->lists[CS_WEAK_SINGLE];
@@ -86,7 +86,7 @@ void cs_assessment_add_weak_points(const struct cs_assessment_layout *layout)
     const char *kinds = NULL;
     if (weak->points->n_findings > 0) {
         const struct cs_column columns[] = {
-            {cs_doc_fixed(document, CS_T_WEAK_FAILURE), CS_ALIGN_START, 7},
+            {cs_doc_fixed(document, CS_T_FAILURE), CS_ALIGN_START, 7},
             {cs_doc_fixed(document, CS_T_WEAK_OUTAGE), CS_ALIGN_START, 5},
             {cs_doc_fixed(document, CS_T_FRONT_ONCE_IN), CS_ALIGN_END, 0}};
         cs_doc_table(document, NULL, columns, CS_LEN(columns));

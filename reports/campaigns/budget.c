@@ -63,7 +63,7 @@ const struct cs_budget *cs_budget_make(const struct cs_document *document,
         budget->lines[i].span = cs_say_units(arena, units[i], unit);
     }
     set_percents(service, budget);
-    budget->total.name = cs_doc_fixed(document, CS_T_SIZE_TOTAL);
+    budget->total.name = cs_doc_fixed(document, CS_T_TOTAL);
     budget->total.us = service->budget_us;
     budget->total.span = cs_say_units(arena, total, unit);
     budget->total.percent = 100;
@@ -91,7 +91,7 @@ static void tell_service(struct cs_document *document, const struct cs_sizing_se
 {
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_SIZE_BEGAN_WITH), CS_ALIGN_START, 1},
-        {cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_DOWNTIME_PER_YEAR), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_SHARE), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_OUTAGES_YEAR), CS_ALIGN_END, 0}};
     cs_doc_table(document, cs_sizing_name(document, service->subject), columns, CS_LEN(columns));

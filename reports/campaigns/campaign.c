@@ -182,7 +182,7 @@ static void tell_appendix(struct cs_document *document, const struct cs_sizing *
                           const struct cs_campaign_summary *summary,
                           const struct cs_sizing_wish *wish)
 {
-    cs_doc_part(document, cs_doc_fixed(document, CS_T_FRONT_APPENDIX));
+    cs_doc_part(document, cs_doc_fixed(document, CS_T_APPENDIX));
     cs_tell_errors(document, &sizing, 0, NULL);
     tell_all_advice(document, wish);
     if (summary->limits.left_out != NULL || wish->cover->sections.count > 0) {

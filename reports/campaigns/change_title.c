@@ -75,7 +75,7 @@ static const char *say_value(struct cs_arena *arena, const char *value)
         }
     }
     const char *plain = cs_text_keep(arena, &out);
-    return plain[0] == '\0' ? cs_languages[0]->texts[CS_T_SIZE_CHANGE_NONE] : plain;
+    return plain[0] == '\0' ? cs_languages[0]->texts[CS_T_NONE] : plain;
 }
 
 static size_t count_items(const char *list)
@@ -121,6 +121,6 @@ const char *cs_change_title(struct cs_arena *arena, const char *before, const ch
 {
     const char *title = say_change(arena, change);
     return before == NULL ? title
-                          : CS_FILLED(arena, cs_languages[0], CS_T_SIZE_BY_TWO, {"first", before},
+                          : CS_FILLED(arena, cs_languages[0], CS_T_AND_SECOND, {"first", before},
                                       {"second", title});
 }

@@ -85,7 +85,7 @@ static const char *say_bounds(const struct cs_document *document,
     const struct cs_estimate *change = &difference->less_us[design];
     int64_t unit = cs_change_unit(change);
     if (!cs_sizing_differs(comparison, difference, design)) {
-        return CS_SAID(document, CS_T_SIZE_FROM_TO,
+        return CS_SAID(document, CS_T_LOW_TO_HIGH,
                        {"low", cs_say_change(document, change->low, unit)},
                        {"high", cs_say_change(document, change->high, unit)});
     }
@@ -96,7 +96,7 @@ static const char *say_bounds(const struct cs_document *document,
     bool less = change->value < 0;
     const char *sign = less ? "-" : "+";
     return CS_SAID(
-        document, CS_T_SIZE_FROM_TO,
+        document, CS_T_LOW_TO_HIGH,
         {"low", cs_arena_printf(document->arena, "%s%s", sign, less ? said.high : said.low)},
         {"high", cs_arena_printf(document->arena, "%s%s", sign, less ? said.low : said.high)});
 }
@@ -106,9 +106,9 @@ static void tell_difference(struct cs_document *document,
                             const struct cs_sizing_difference *difference)
 {
     const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_SIZE_A_DESIGN), CS_ALIGN_START, 1},
-        {cs_doc_fixed(document, CS_T_SIZE_AVAILABLE), CS_ALIGN_END, 0},
-        {cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_DESIGN), CS_ALIGN_START, 1},
+        {cs_doc_fixed(document, CS_T_AVAILABILITY), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_DOWNTIME_PER_YEAR), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_OUTAGES_YEAR), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_CHANGE), CS_ALIGN_START, 1}};
     cs_doc_table(document, cs_sizing_name(document, difference->subject), columns, CS_LEN(columns));
@@ -228,7 +228,7 @@ static struct cs_document *tell_architectures(struct cs_arena *arena,
     } else {
         cs_tell_ways(document, comparison, wish->pictured == NULL);
         if (cs_wants_appendix(wish)) {
-            cs_doc_part(document, cs_doc_fixed(document, CS_T_FRONT_APPENDIX));
+            cs_doc_part(document, cs_doc_fixed(document, CS_T_APPENDIX));
             tell_rest(document, comparison, wish);
         }
     }
@@ -264,7 +264,7 @@ struct cs_document *cs_tell_comparison(struct cs_arena *arena,
         cs_tell_comparison_reasons(document, summary);
     }
     if (summary->is_compared && cs_wants_appendix(wish)) {
-        cs_doc_part(document, cs_doc_fixed(document, CS_T_FRONT_APPENDIX));
+        cs_doc_part(document, cs_doc_fixed(document, CS_T_APPENDIX));
         tell_details(document, summary);
         tell_rest(document, comparison, wish);
         return document;

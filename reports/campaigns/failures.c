@@ -171,18 +171,28 @@ static const char *say_kind(const struct cs_document *words, const struct kinds 
 static void tell_values(struct cs_document *document, const struct kinds *kinds, size_t n_designs)
 {
     const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_SIZE_FAILURE), CS_ALIGN_START, 5},
+        {cs_doc_fixed(document, CS_T_FAILURE), CS_ALIGN_START, 5},
         {cs_doc_fixed(document, CS_T_ASSESS_EVERY), CS_ALIGN_START, 2},
         {cs_doc_fixed(document, CS_T_SIZE_REPAIR), CS_ALIGN_START, 4},
         {cs_doc_fixed(document, CS_T_SOURCE), CS_ALIGN_START, 0}};
-    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    bool has_given = false;
+    for (const struct kind *it = kinds->list; it < kinds->list + kinds->count; it++) {
+        has_given |= !cs_sizing_is_assumed(it->first->provenance) ||
+                     (it->first->repair != NULL &&
+                      !cs_sizing_is_assumed(it->first->repair_provenance));
+    }
+    cs_doc_text(document, CS_INK_FAINT,
+                cs_doc_fixed(document, has_given ? CS_T_SIZE_CHECK_VALUES : CS_T_SIZE_ALL_ASSUMED));
+    cs_doc_table(document, NULL, columns, CS_LEN(columns) - !has_given);
     for (const struct kind *it = kinds->list; it < kinds->list + kinds->count; it++) {
         cs_tell_cell(document, say_kind(document, kinds, it, n_designs));
         cs_tell_cell(document, cs_say_parameter(document, it->first->every));
         cs_tell_cell(document, it->first->repair == NULL
                                    ? cs_doc_fixed(document, CS_T_SIZE_BY_ITSELF)
                                    : cs_say_parameter(document, it->first->repair));
-        cs_tell_origin(document, it->first, false);
+        if (has_given) {
+            cs_tell_origin(document, it->first, false);
+        }
     }
 }
 
@@ -250,8 +260,7 @@ void cs_tell_failures(struct cs_document *document, struct cs_rated_designs desi
 void cs_tell_failure_sections(struct cs_document *document, struct cs_rated_designs designs,
                               const struct cs_sizing_wish *wish)
 {
-    cs_summary_section(document, "failures", cs_doc_fixed(document, CS_T_SIZE_PROCESSES),
-                       cs_doc_fixed(document, CS_T_ASSESS_ASSUMPTIONS_ARE));
+    cs_doc_section(document, "failures", CS_T_SIZE_PROCESSES);
     cs_tell_failures(document, designs, cs_is_for_customer(wish));
     cs_tell_left_out(document, designs.list, designs.count, cs_is_for_customer(wish));
 }

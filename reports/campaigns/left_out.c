@@ -75,28 +75,32 @@ static bool has_same_parts(const struct kind *a, const struct kind *b)
     return same;
 }
 
-/* Only the kinds, with their parts if other parts have a rate. */
+/* Only the first kinds, with their parts if other parts have a rate. */
 static void name_unrated(struct cs_document *document, const struct cs_sizing *const *sizings,
                          size_t n_sizings, const struct kind *kinds, size_t count)
 {
+    enum { MOST = 10 };
+    const size_t named = count <= MOST + 2 || document->cover->sections.count > 0 ? count : MOST;
     const char *titles = NULL;
-    for (const struct kind *it = kinds; it < kinds + count; it++) {
+    for (const struct kind *it = kinds; it < kinds + named; it++) {
         titles = cs_join(document, titles, "; ",
                          it->n_parts > 0 && cs_kind_has_rate(sizings, n_sizings, it->title)
                              ? CS_SAID(document, CS_T_WAYS_WITH, {"text", it->title},
                                        {"detail", cs_say_parts(document, it->parts, it->n_parts)})
                              : it->title);
     }
-    cs_doc_text(document, CS_INK_FAINT, titles);
+    cs_doc_text(document, CS_INK_FAINT,
+                named == count ? titles
+                               : CS_SAID(document, CS_T_NAMES_AND_MORE, {"names", titles},
+                                         {"count", cs_doc_number(document, count - named)}));
 }
 
 /* Failures of the same parts share a row. */
 static void tell_unrated(struct cs_document *document, const struct cs_sizing *const *sizings,
                          size_t n_sizings, size_t room, bool is_brief)
 {
-    const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_SIZE_FAILURE), CS_ALIGN_START, 1},
-        {cs_doc_fixed(document, CS_T_OF), CS_ALIGN_START, 1}};
+    const struct cs_column columns[] = {{cs_doc_fixed(document, CS_T_FAILURE), CS_ALIGN_START, 1},
+                                        {cs_doc_fixed(document, CS_T_OF), CS_ALIGN_START, 1}};
     struct kind *kinds = CS_NEW_ARRAY(document->arena, struct kind, room);
     size_t count = 0;
     for (size_t i = 0; i < n_sizings; i++) {

@@ -49,9 +49,9 @@ static void tell_guesses(struct cs_document *document, const struct cs_sizing *s
     const struct cs_sizing_service *first = cs_sizing_headline(sizing);
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_SIZE_GUESS), CS_ALIGN_START, 2},
-        {cs_doc_fixed(document, CS_T_SIZE_GUESS_VALUE), CS_ALIGN_START, 1},
-        {cs_doc_fixed(document, CS_T_SIZE_GUESS_IS), CS_ALIGN_START, 0},
-        {cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_START, 0}};
+        {cs_doc_fixed(document, CS_T_VALUE_ALONE), CS_ALIGN_START, 1},
+        {cs_doc_fixed(document, CS_T_SOURCE), CS_ALIGN_START, 0},
+        {cs_doc_fixed(document, CS_T_DOWNTIME_PER_YEAR), CS_ALIGN_START, 0}};
     if (sizing->n_guesses == 0) {
         return;
     }
@@ -79,11 +79,11 @@ static void tell_influences(struct cs_document *document, const struct cs_sizing
     bool all = wish->detail == CS_DETAIL_ALL;
     const struct cs_sizing_service *first = cs_sizing_headline(sizing);
     const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_SIZE_FAILURE), CS_ALIGN_START, 1},
+        {cs_doc_fixed(document, CS_T_FAILURE), CS_ALIGN_START, 1},
         {cs_doc_fixed(document, CS_T_SIZE_WITHOUT), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_TWICE_OFTEN), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_TWICE_SLOW), CS_ALIGN_END, 0},
-        {cs_doc_fixed(document, CS_T_SIZE_NUMBERS_ARE), CS_ALIGN_START, 0}};
+        {cs_doc_fixed(document, CS_T_SOURCE), CS_ALIGN_START, 0}};
     int64_t unit = cs_unit_for(largest_influence(sizing), ROUGHLY);
     tell_guesses(document, sizing, wish);
     if (!all && sizing->n_guesses > 0) {
@@ -333,8 +333,8 @@ void cs_tell_method(struct cs_document *document, const struct cs_sizing *const 
     }
     cs_doc_facts(document);
     if (one_design) {
-        cs_doc_fact(document, CS_T_SIZE_SCENARIO, sizing->title);
-        cs_doc_fact(document, CS_T_SIZE_DESIGN, sizing->design);
+        cs_doc_fact(document, CS_T_SCENARIO, sizing->title);
+        cs_doc_fact(document, CS_T_DESIGN, sizing->design);
     }
     cs_doc_fact(document, CS_T_SIZE_SIMULATED, say_simulated(document, sizings, count));
     if (sizing->warm_up_us > 0) {

@@ -30,7 +30,7 @@ void cs_print_sizing_advice(struct cs_paper *paper, const struct cs_advice_list 
     const struct cs_cover cover = {.language = cs_language_find("en")};
     struct cs_document document = {.arena = arena, .cover = &cover};
     if (advice != NULL && advice->count > 0) {
-        cs_doc_advice_list(&document, advice, CS_T_ADVICE, CS_T_ADVICE_METHOD_YEARS);
+        cs_doc_advice_list(&document, advice, CS_T_RECOMMENDATIONS, CS_T_ADVICE_METHOD_YEARS);
         cs_paper_gap(paper);
         cs_document_print(paper, &document);
     }

@@ -21,15 +21,15 @@ const char *cs_say_interval(const struct cs_document *document,
     return service->seen == 0 ? "" /* its downtime is a bound */
            : span.low == NULL
                ? "?"
-               : CS_SAID(document, CS_T_FRONT_FROM_TO, {"low", span.low}, {"high", span.high});
+               : CS_SAID(document, CS_T_LOW_TO_HIGH, {"low", span.low}, {"high", span.high});
 }
 
 static void tell_downtimes(struct cs_document *document, const struct cs_sizing *sizing)
 {
     const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 1},
-        {cs_doc_fixed(document, CS_T_SIZE_AVAILABLE), CS_ALIGN_END, 0},
-        {cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_SERVICE), CS_ALIGN_START, 1},
+        {cs_doc_fixed(document, CS_T_AVAILABILITY), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_DOWNTIME_PER_YEAR), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_OUTAGES_YEAR), CS_ALIGN_END, 0},
         {CS_SAID(document, CS_T_SIZE_INTERVAL, {"level", cs_say_level(document, sizing)}),
          CS_ALIGN_START, 1},
@@ -54,7 +54,7 @@ static void tell_downtimes(struct cs_document *document, const struct cs_sizing 
 
 static void tell_durations(struct cs_document *document, const struct cs_sizing *sizing)
 {
-    const struct cs_column columns[] = {{cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 1},
+    const struct cs_column columns[] = {{cs_doc_fixed(document, CS_T_SERVICE), CS_ALIGN_START, 1},
                                         {cs_doc_fixed(document, CS_T_SIZE_MEDIAN), CS_ALIGN_END, 0},
                                         {cs_doc_fixed(document, CS_T_SIZE_P95), CS_ALIGN_END, 0},
                                         {cs_doc_fixed(document, CS_T_SIZE_P99), CS_ALIGN_END, 0},

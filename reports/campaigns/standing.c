@@ -126,8 +126,7 @@ static const char *say_missed(const struct cs_document *document,
     const char *span = cs_say_apart(arena, service->downtime_us.value,
                                     cs_allowed_downtime(service));
     return CS_SAID(document,
-                   target->result == CS_TARGET_UNCERTAIN ? CS_T_FRONT_MISSED_BY_IF
-                                                         : CS_T_FRONT_MISSED_BY,
+                   target->result == CS_TARGET_UNCERTAIN ? CS_T_FRONT_MISSED_BY_IF : CS_T_MISSED_BY,
                    {"span", span});
 }
 
@@ -138,15 +137,15 @@ const char *cs_say_standing(const struct cs_document *document,
     const struct cs_sizing_service *judged = cs_judged(service, kind);
     switch (cs_target_standing(service, kind)) {
     case CS_STANDING_MET:
-        return cs_doc_fixed(document, CS_T_FRONT_IS_MET);
+        return cs_doc_fixed(document, CS_T_MET);
     case CS_STANDING_MET_UNCERTAIN:
         return cs_doc_fixed(document, CS_T_FRONT_IS_MET_IF);
     case CS_STANDING_UNDECIDED:
         return cs_doc_fixed(document,
-                            !cs_is_untested(judged, kind) ? CS_T_FRONT_IS_OPEN
+                            !cs_is_untested(judged, kind) ? CS_T_TARGET_OPEN
                             : kind == CS_SIZING_DATA_LOSS && judged->target.are_backups_unknown
                                 ? CS_T_SIZE_UNTESTED_WHY_BACKUPS
-                                : CS_T_SIZE_UNTESTED);
+                                : CS_T_NOT_TESTED);
     case CS_STANDING_MISSED:
         return judged == service
                    ? say_missed(document, service, kind)

@@ -55,7 +55,7 @@ const char *cs_sweep_setting(const struct cs_document *document,
                                 {"value", step->values[0]});
     return sweep->paths[1] == NULL
                ? first
-               : CS_SAID(document, CS_T_SIZE_BY_TWO, {"first", first},
+               : CS_SAID(document, CS_T_AND_SECOND, {"first", first},
                          {"second", CS_SAID(document, CS_T_SIZE_SETTING,
                                             {"path", say_path(document, sweep, sweep->paths[1])},
                                             {"value", step->values[1]})});
@@ -66,7 +66,7 @@ const char *cs_sweep_paths(const struct cs_document *document, const struct cs_s
     const char *first = say_path(document, sweep, sweep->paths[0]);
     return sweep->paths[1] == NULL
                ? first
-               : CS_SAID(document, CS_T_SIZE_BY_TWO, {"first", first},
+               : CS_SAID(document, CS_T_AND_SECOND, {"first", first},
                          {"second", say_path(document, sweep, sweep->paths[1])});
 }
 
@@ -143,8 +143,8 @@ static void tell_curve(struct cs_document *document, const struct cs_sizing_swee
     const struct cs_column columns[] = {
         {say_column(document, sweep, 0), CS_ALIGN_START, 1},
         {say_column(document, sweep, 1), CS_ALIGN_START, 1},
-        {cs_doc_fixed(document, CS_T_SIZE_AVAILABLE), CS_ALIGN_END, 0},
-        {cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_AVAILABILITY), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_DOWNTIME_PER_YEAR), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_OUTAGES_YEAR), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_CHANGE_BETWEEN), CS_ALIGN_START, 1},
         {first ? cs_doc_fixed(document, CS_T_SIZE_AGAINST_BEST) : NULL, CS_ALIGN_START, 4}};

@@ -21,10 +21,9 @@ bool cs_sizing_has_one_limit(const struct cs_sizing_target *target)
 void cs_tell_targets(struct cs_document *document, const struct cs_sizing *const *sizings,
                      size_t count)
 {
-    const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 2},
-        {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, 3},
-        {cs_doc_fixed(document, CS_T_FRONT_RESULT), CS_ALIGN_START, 3}};
+    const struct cs_column columns[] = {{cs_doc_fixed(document, CS_T_SERVICE), CS_ALIGN_START, 2},
+                                        {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, 3},
+                                        {cs_doc_fixed(document, CS_T_RESULT), CS_ALIGN_START, 3}};
     cs_doc_section(document, "all-targets", CS_T_TARGETS);
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t d = 0; d < count; d++) {

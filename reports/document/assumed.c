@@ -34,7 +34,7 @@ void cs_doc_assumed_section(struct cs_document *document)
                                         {cs_doc_fixed(document, CS_T_VALUE), CS_ALIGN_START, 3},
                                         {cs_doc_fixed(document, CS_T_OF), CS_ALIGN_START, 3}};
     char unused[24];
-    cs_doc_section(document, "assumptions", CS_T_ASSUMED);
+    cs_doc_section(document, "assumptions", CS_T_ASSUMPTIONS);
     cs_doc_text(document, CS_INK_PLAIN,
                 cs_doc_fixed(document, found->count == 0 ? CS_T_ASSUMED_NONE : CS_T_ASSUMED_INTRO));
     cs_doc_table(document, NULL, columns, CS_LEN(columns));

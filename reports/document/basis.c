@@ -332,7 +332,7 @@ void cs_doc_main_assumptions(struct cs_document *document, const struct cs_summa
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     add_parts(document, &basis);
     if (basis.measured > 0) {
-        add_row(document, cs_doc_fixed(document, CS_T_LEAD_MEASURED_PARTS), basis.measured, "",
+        add_row(document, cs_doc_fixed(document, CS_T_MEASURED), basis.measured, "",
                 cs_doc_fixed(document, CS_T_LEAD_NO_MEASURE));
     }
     if (basis.documented > 0) {
@@ -413,7 +413,7 @@ void cs_doc_main_sources(struct cs_document *document, const struct cs_summary *
     if (guide == NULL && sources->count == 0) {
         return;
     }
-    cs_doc_section(document, "sources", CS_T_LEAD_SOURCES);
+    cs_doc_section(document, "sources", CS_T_SOURCES);
     cs_doc_list(document);
     if (document->report->story->pair != NULL) {
         cs_doc_add(document, cs_doc_fixed(document, CS_T_MIRRORED_SOURCE), CS_INK_PLAIN, 0);

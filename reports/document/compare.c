@@ -210,10 +210,9 @@ static const char *tested_in(const struct cs_document *document, const struct cs
 
 static void add_answers(struct cs_document *document, size_t runs)
 {
-    const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_RUN), CS_ALIGN_START, 2},
-        {cs_doc_fixed(document, CS_T_SCENARIO), CS_ALIGN_START, 4},
-        {cs_doc_fixed(document, CS_T_CAME_OF_IT), CS_ALIGN_START, 4}};
+    const struct cs_column columns[] = {{cs_doc_fixed(document, CS_T_RUN), CS_ALIGN_START, 2},
+                                        {cs_doc_fixed(document, CS_T_SCENARIO), CS_ALIGN_START, 4},
+                                        {cs_doc_fixed(document, CS_T_RESULT), CS_ALIGN_START, 4}};
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t i = 0; i < runs; i++) {
         const struct cs_report *run = run_at(document->report, i);
@@ -369,8 +368,7 @@ static bool add_outages(struct cs_document *document, enum cs_fixed_text caption
                         size_t runs)
 {
     struct cs_column *columns = columns_of(
-        document, kinds[0] == CS_SERVED_CLIENT ? CS_T_FIRST_SERVICE : CS_T_WHAT, CS_ALIGN_END,
-        runs);
+        document, kinds[0] == CS_SERVED_CLIENT ? CS_T_SERVICE : CS_T_COMPONENT, CS_ALIGN_END, runs);
     for (size_t i = 0; i < runs; i++) {
         columns[i + 1].title = label_of_times(document, i);
     }
@@ -826,7 +824,7 @@ static void add_chain(struct cs_document *document, const struct cs_report *run,
 {
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_TIME), CS_ALIGN_END, 0},
-        {cs_doc_fixed(document, CS_T_WHO), CS_ALIGN_START, 2},
+        {cs_doc_fixed(document, CS_T_COMPONENT), CS_ALIGN_START, 2},
         {cs_doc_fixed(document, CS_T_WHAT_HAPPENED_IN_IT), CS_ALIGN_START, 5}};
     const struct cs_record **chain = NULL;
     size_t count = cs_explain_chain(run->story, record, &chain);
@@ -915,7 +913,7 @@ static void add_timelines(struct cs_document *document, size_t runs)
  * clock begins later has none. */
 static void add_stories(struct cs_document *document, size_t runs)
 {
-    cs_doc_section(document, "steps", CS_T_LEAD_HAPPENED);
+    cs_doc_section(document, "steps", CS_T_WHAT_HAPPENED);
     cs_doc_set_more(document, cs_doc_fixed(document, CS_T_CLOCK_OF_RUNS));
     for (size_t i = 0; i < runs; i++) {
         const struct cs_summary *summary = cs_summary_make(run_at(document->report, i));

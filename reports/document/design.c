@@ -205,10 +205,9 @@ static void provenance_of(const struct cs_record *set, struct cs_text *out)
 static void add_roles(struct cs_document *document)
 {
     const struct cs_story *story = document->report->story;
-    const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_ROLE), CS_ALIGN_START, 2},
-        {cs_doc_fixed(document, CS_T_POLICY), CS_ALIGN_START, 2},
-        {cs_doc_fixed(document, CS_T_PROVENANCE), CS_ALIGN_START, 3}};
+    const struct cs_column columns[] = {{cs_doc_fixed(document, CS_T_ROLE), CS_ALIGN_START, 2},
+                                        {cs_doc_fixed(document, CS_T_POLICY), CS_ALIGN_START, 2},
+                                        {cs_doc_fixed(document, CS_T_SOURCE), CS_ALIGN_START, 3}};
     struct cs_text text = {0};
     cs_doc_table(document, cs_doc_fixed(document, CS_T_ROLES), columns, CS_LEN(columns));
     for (size_t i = 0; i < story->n_told; i++) {

@@ -389,7 +389,7 @@ static void add_as(struct cs_document *document, void add(struct cs_document *do
 
 static void add_appendix(struct cs_document *document)
 {
-    cs_doc_part(document, cs_doc_fixed(document, CS_T_LEAD_APPENDIX));
+    cs_doc_part(document, cs_doc_fixed(document, CS_T_APPENDIX));
     cs_doc_test_section(document);
     cs_doc_timeline_section(document);
     cs_doc_outages_section(document);

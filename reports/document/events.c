@@ -32,7 +32,7 @@ static void begin_table(struct cs_document *document, const char *caption)
                                         {cs_doc_fixed(document, CS_T_NODE), CS_ALIGN_START, 0},
                                         {cs_doc_fixed(document, CS_T_EVENT_ID), CS_ALIGN_END, 0},
                                         {cs_doc_fixed(document, CS_T_LEVEL), CS_ALIGN_START, 0},
-                                        {cs_doc_fixed(document, CS_T_ABOUT), CS_ALIGN_START, 3},
+                                        {cs_doc_fixed(document, CS_T_COMPONENT), CS_ALIGN_START, 3},
                                         {cs_doc_fixed(document, CS_T_MEANING), CS_ALIGN_START, 4}};
     cs_doc_table(document, caption, columns, CS_LEN(columns));
 }
@@ -52,7 +52,7 @@ void cs_doc_events_section(struct cs_document *document)
     const struct cs_records events = cs_records_of(document->report->story, CS_KIND_EVENT);
     size_t count = events.count;
     size_t most = count < CS_DOC_MOST_LINES ? count : CS_DOC_MOST_LINES;
-    cs_doc_section(document, "events", CS_T_EVENTS);
+    cs_doc_section(document, "events", CS_T_WINDOWS_EVENTS);
     cs_doc_text(document, CS_INK_PLAIN,
                 cs_doc_fixed(document, count == 0 ? CS_T_EVENTS_NONE : CS_T_EVENTS_INTRO));
     if (count > FIRST) {

@@ -107,11 +107,11 @@ static const char *storage_text(const struct cs_document *document)
         const struct cs_record *set = cs_story_set(story, story->told[i].id, "MPIO", 0);
         mpio = mpio || (set != NULL && set->value == 1);
     }
-    return controllers == 0 ? NULL
-                            : FILLED(document,
-                                     controllers > 1 && mpio ? CS_T_LEAD_CONTROLLERS_MPIO
-                                                             : CS_T_LEAD_CONTROLLERS,
-                                     {"count", cs_doc_number(document, controllers)});
+    return controllers == 0
+               ? NULL
+               : FILLED(document,
+                        controllers > 1 && mpio ? CS_T_LEAD_CONTROLLERS_MPIO : CS_T_N_CONTROLLERS,
+                        {"count", cs_doc_number(document, controllers)});
 }
 
 static const char *database_text(const struct cs_document *document)

@@ -428,7 +428,7 @@ static void list_steps(struct cs_document *document, const struct cs_timeline *t
 {
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_TIME), CS_ALIGN_END, 0},
-        {cs_doc_fixed(document, CS_T_WHO), CS_ALIGN_START, 2},
+        {cs_doc_fixed(document, CS_T_COMPONENT), CS_ALIGN_START, 2},
         {cs_doc_fixed(document, CS_T_WHAT_HAPPENED_IN_IT), CS_ALIGN_START, 5}};
     if (timeline->count > CS_DOC_MOST_LINES && !document->report->has_all) {
         say_that_it_is_cut(document, CS_T_STEPS_CUT, timeline->count);

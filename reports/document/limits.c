@@ -13,7 +13,7 @@ void cs_doc_limits_section(struct cs_document *document)
                         {"count", cs_arena_printf(document->arena, "%zu", report->spread->count)}),
         cs_doc_fixed(document, report->n_others > 0 ? CS_T_LIMIT_COMPARED : CS_T_LIMIT_ASSUMED),
         cs_doc_fixed(document, CS_T_LIMIT_RULES)};
-    cs_doc_section(document, "limits", CS_T_LIMITS);
+    cs_doc_section(document, "limits", CS_T_LIMITATIONS);
     cs_doc_list(document);
     size_t count = CS_LEN(limits) - !report->cover->is_full; /* only specialists see rules */
     for (size_t i = 0; i < count; i++) {

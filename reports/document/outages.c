@@ -285,10 +285,10 @@ static void begin_table(struct cs_document *document, enum cs_fixed_text title,
     /* A time needs less room than a time and a cause; two outages with causes fit on a line. */
     unsigned names = shape->several ? 5 : 3;
     unsigned times = shape->alike && !shape->several ? 3 : shape->several ? 9 : 5;
-    columns[count++] = (struct cs_column){cs_doc_fixed(document, CS_T_WHAT), CS_ALIGN_START,
+    columns[count++] = (struct cs_column){cs_doc_fixed(document, CS_T_COMPONENT), CS_ALIGN_START,
                                           shape->alike && !shape->several ? 5 : names};
     columns[count++] = (struct cs_column){
-        cs_doc_fixed(document, shape->several ? CS_T_OUT_IN_ALL : CS_T_OUT_FOR), CS_ALIGN_END, 0};
+        cs_doc_fixed(document, shape->several ? CS_T_TOTAL : CS_T_DURATION), CS_ALIGN_END, 0};
     if (shape->several) {
         columns[count++] = (struct cs_column){cs_doc_fixed(document, CS_T_OUTAGES), CS_ALIGN_END,
                                               0};
@@ -436,7 +436,7 @@ void cs_doc_outages_section(struct cs_document *document)
         enum cs_fixed_text title;
         const enum cs_served_kind *kinds;
         size_t n_kinds;
-    } tables[] = {{CS_T_WHO_WENT_WITHOUT, of_people, CS_LEN(of_people)},
+    } tables[] = {{CS_T_SERVICES_AFFECTED, of_people, CS_LEN(of_people)},
                   {CS_T_IN_THE_CLUSTER, of_cluster, CS_LEN(of_cluster)},
                   {CS_T_DATABASES, of_databases, CS_LEN(of_databases)},
                   {CS_T_COMPONENTS, of_components, CS_LEN(of_components)}};

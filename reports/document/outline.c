@@ -42,7 +42,7 @@ struct cs_block cs_title_facts(const struct cs_document *document)
     cs_doc_fact(&own, CS_T_TITLE_PAGE_CUSTOMER, cover->customer);
     cs_doc_fact(&own, CS_T_TITLE_PAGE_SITE, cover->site);
     cs_doc_fact(&own, CS_T_TITLE_PAGE_AUTHOR, cover->author);
-    cs_doc_fact(&own, CS_T_TITLE_PAGE_DATE, cover->date);
+    cs_doc_fact(&own, CS_T_DATE, cover->date);
     cs_doc_fact(&own, CS_T_REPORT_NUMBER, cover->number);
     cs_doc_fact(&own, CS_T_CONFIDENTIALITY, cover->confidentiality);
     cs_doc_fact(&own, CS_T_SOFTWARE, cover->software);

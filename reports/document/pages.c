@@ -23,7 +23,7 @@ static void add_services(struct cs_document *document, const struct cs_summary *
         document, "answer",
         services->targets->count > 0
             ? summary->verdict
-            : cs_doc_fixed(document, people ? CS_T_LEAD_SERVICES : CS_T_LEAD_ROLES));
+            : cs_doc_fixed(document, people ? CS_T_SERVICES_AFFECTED : CS_T_LEAD_ROLES));
     if (services->n_rows == 0) {
         cs_doc_text(document, CS_INK_PLAIN,
                     cs_doc_fixed(document, people ? CS_T_FIRST_NOBODY : CS_T_FIRST_NO_ROLE));
@@ -80,7 +80,7 @@ static void add_advice(struct cs_document *document, const struct cs_summary *su
         add_procedure(document, summary);
         return;
     }
-    cs_doc_section(document, "advice", CS_T_LEAD_ADVICE);
+    cs_doc_section(document, "advice", CS_T_RECOMMENDATIONS);
     if (advice->count == 0 && !cs_summary_has_harm(summary)) {
         cs_doc_text(document, CS_INK_PLAIN,
                     cs_doc_fixed(document, summary->risks.count > 0 ? CS_T_LEAD_REMOVE_RISKS
@@ -113,7 +113,7 @@ static void add_advice(struct cs_document *document, const struct cs_summary *su
 
 static void add_diagram(struct cs_document *document, const struct cs_summary *summary)
 {
-    cs_doc_section(document, "plan", CS_T_LEAD_DESIGN);
+    cs_doc_section(document, "plan", CS_T_DESIGN);
     cs_doc_set_more(document, summary->moment_name);
     cs_doc_picture(document, CS_PICTURE_DESIGN_BRIEF,
                    cs_doc_fixed(document, CS_T_LEAD_DESIGN_SHOWS));
@@ -146,7 +146,7 @@ static void add_first_page(struct cs_document *document, const struct cs_summary
         add_advice(document, summary);
     }
     if (cs_summary_has_harm(summary)) {
-        cs_doc_section(document, "overview", CS_T_LEAD_TIMELINE);
+        cs_doc_section(document, "overview", CS_T_TIMELINE);
         cs_doc_picture(document, CS_PICTURE_PHASES_BRIEF,
                        cs_doc_fixed(document, CS_T_LEAD_TIMELINE_SHOWS));
     }
@@ -164,7 +164,7 @@ static void add_first_page(struct cs_document *document, const struct cs_summary
 
 static void add_happened(struct cs_document *document, const struct cs_summary *summary)
 {
-    cs_doc_section(document, "steps", CS_T_LEAD_HAPPENED);
+    cs_doc_section(document, "steps", CS_T_WHAT_HAPPENED);
     cs_doc_set_more(document, summary->clock);
     cs_doc_key_events(document, summary, true);
     if (summary->events.count == 0) {
@@ -213,7 +213,7 @@ static bool assumes_intact_storage(const struct cs_story *story)
 static void add_limits(struct cs_document *document, const struct cs_summary *summary)
 {
     const struct cs_spread *spread = document->report->spread;
-    cs_doc_section(document, "limits", CS_T_LEAD_LIMITS);
+    cs_doc_section(document, "limits", CS_T_LIMITATIONS);
     cs_doc_list(document);
     cs_doc_add(document, cs_doc_fixed(document, CS_T_LEAD_LIMIT_SIMULATED), CS_INK_PLAIN, 0);
     cs_doc_add(document,

@@ -224,7 +224,7 @@ static void add_breakdown(struct cs_document *document, const struct cs_breakdow
 {
     const struct cs_outage *outage = breakdown->outage;
     const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_TOOK), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_DURATION), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_PHASE), CS_ALIGN_START, 0},
         {cs_doc_fixed(document, CS_T_WHAT_HAPPENED_IN_IT), CS_ALIGN_START, 3},
         {cs_doc_fixed(document, CS_T_RESTS_ON), CS_ALIGN_START, 5}};

@@ -38,7 +38,7 @@ static const char *to_do_text(const struct cs_document *document, const struct c
 uint64_t cs_doc_findings(struct cs_document *document, const struct cs_review_summary *summary)
 {
     const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_REVIEW_NUMBER), CS_ALIGN_START, 0},
+        {cs_doc_fixed(document, CS_T_NUMBER_COLUMN), CS_ALIGN_START, 0},
         {cs_doc_fixed(document, CS_T_REVIEW_FINDING), CS_ALIGN_START, 8},
         {cs_doc_fixed(document, CS_T_REVIEW_TO_DO), CS_ALIGN_START, 7},
         {cs_doc_fixed(document, CS_T_REVIEW_RISK), CS_ALIGN_START, 3},
@@ -127,7 +127,7 @@ void cs_doc_review_section(struct cs_document *document)
     cs_doc_text(document, CS_INK_PLAIN, summary->counts);
     uint64_t used = cs_doc_findings(document, summary);
     if (used != 0) {
-        cs_doc_heading(document, cs_doc_fixed(document, CS_T_REVIEW_SOURCES));
+        cs_doc_heading(document, cs_doc_fixed(document, CS_T_SOURCES));
         cs_doc_finding_sources(document, used);
     }
 }

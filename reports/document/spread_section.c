@@ -11,7 +11,7 @@ static const char *time_text(const struct cs_document *document, struct cs_sprea
     const struct cs_report *report = document->report;
     struct cs_text span = {0};
     if (time.out == 0) {
-        return cs_doc_fixed(document, CS_T_SPREAD_NOT_OUT);
+        return cs_doc_fixed(document, CS_T_NONE);
     }
     cs_story_short_span(report->story, time.out, &span);
     const char *text = time.lasts ? CS_FILLED(document->arena, report->cover->language,
@@ -47,9 +47,8 @@ static const char *range_of(const struct cs_report *report, const struct cs_spre
     if (from.out == 0 && to.lasts) {
         return story->language->texts[CS_T_SPREAD_ANYTHING];
     }
-    return CS_FILLED(story->arena, story->language,
-                     from.out == 0 ? CS_T_FIRST_UP_TO : CS_T_FIRST_TO, {"from", texts[0]},
-                     {"to", texts[1]});
+    return CS_FILLED(story->arena, story->language, from.out == 0 ? CS_T_FIRST_UP_TO : CS_T_FROM_TO,
+                     {"from", texts[0]}, {"to", texts[1]});
 }
 
 const char *cs_doc_range(const struct cs_report *report, const struct cs_spread_service *service)
@@ -125,12 +124,12 @@ static void begin_table(struct cs_document *document)
     const char *most = CS_FILLED(document->arena, language, CS_T_SPREAD_MOST,
                                  {"most", cs_doc_number(document, spread->count - 2 * tail)},
                                  {"count", count});
-    const struct cs_column what = {cs_doc_fixed(document, CS_T_WHAT), CS_ALIGN_START, 1};
+    const struct cs_column what = {cs_doc_fixed(document, CS_T_COMPONENT), CS_ALIGN_START, 1};
     const struct cs_column own = {cs_doc_fixed(document, CS_T_SPREAD_OWN), CS_ALIGN_END, 0};
     const struct cs_column longest = {cs_doc_fixed(document, CS_T_SPREAD_LONGEST), CS_ALIGN_END, 0};
     const struct cs_column many[] = {what,
                                      own,
-                                     {cs_doc_fixed(document, CS_T_SPREAD_MEDIAN), CS_ALIGN_END, 0},
+                                     {cs_doc_fixed(document, CS_T_MEDIAN), CS_ALIGN_END, 0},
                                      {most, CS_ALIGN_END, 0},
                                      longest};
     const struct cs_column few[] = {

@@ -346,7 +346,7 @@ static const char *fate_of(const struct cs_summary *summary, size_t place, const
     size_t form = last->lasts ? 2 : served->n_outages > 1;
     return FILLED(report, texts[for_all][form],
                   {"name", cs_summary_name(report, &summary->services, served, count)},
-                  {"span", differs ? FILLED(report, CS_T_HEAD_UP_TO, {"span", span}) : span},
+                  {"span", differs ? FILLED(report, CS_T_UP_TO, {"span", span}) : span},
                   {"count", number(report, served->n_outages)});
 }
 

@@ -79,8 +79,8 @@ static const char *title_of(const struct cs_document *document, const struct cs_
                             enum column column, bool is_page)
 {
     static const enum cs_fixed_text titles[COLUMNS] = {
-        CS_T_FIRST_SERVICE, CS_T_TARGET,      CS_T_FIRST_OWN,  CS_T_LONGEST,
-        CS_T_FIRST_RANGE,   CS_T_FIRST_TOTAL, CS_T_LEAD_RESULT};
+        CS_T_SERVICE,     CS_T_TARGET, CS_T_FIRST_OWN, CS_T_LONGEST,
+        CS_T_FIRST_RANGE, CS_T_TOTAL,  CS_T_RESULT};
     const struct cs_spread *spread = document->report->spread;
     if (column == RANGE && spread != NULL && cs_spread_tail(spread) == 0) {
         return FILLED(document, CS_T_LEAD_RANGE_ALL,
@@ -94,7 +94,7 @@ static const char *title_of(const struct cs_document *document, const struct cs_
         return cs_doc_fixed(document, CS_T_FIRST_LONGEST);
     }
     bool of_roles = column == NAME && summary->services.kind == CS_SERVED_ROLE;
-    return cs_doc_fixed(document, of_roles ? CS_T_FIRST_ROLE : titles[column]);
+    return cs_doc_fixed(document, of_roles ? CS_T_ROLE : titles[column]);
 }
 
 /* The columns that the table takes on a terminal if no cell is wrapped. */

@@ -39,7 +39,7 @@ static const char *extent_of(const struct cs_report *report, const struct cs_par
                       {"count", cs_count_text(report->story, lasts ? loss->ongoing : loss->most)},
                       {"total", cs_count_text(report->story, loss->servers)});
     }
-    return loss->varies && !lasts ? FILLED(report, CS_T_HEAD_UP_TO, {"span", text}) : text;
+    return loss->varies && !lasts ? FILLED(report, CS_T_UP_TO, {"span", text}) : text;
 }
 
 static const char *name_of(const struct cs_report *report,
@@ -181,5 +181,5 @@ const char *cs_harm_sentence(const struct cs_report *report, const struct cs_sum
                                                                        : 1; /* of the verb */
     return FILLED(report, texts[only_refuses_writes(report, row->served)][last->lasts],
                   {"names", row->name}, {"count", cs_count_text(report->story, number)},
-                  {"span", row->differs ? FILLED(report, CS_T_HEAD_UP_TO, {"span", span}) : span});
+                  {"span", row->differs ? FILLED(report, CS_T_UP_TO, {"span", span}) : span});
 }

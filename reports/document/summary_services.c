@@ -348,7 +348,7 @@ const char *cs_summary_figure(const struct cs_report *report, const struct cs_su
     }
     const char *text = cs_row_is_loss(row) ? cs_loss_figure(report, row->harm)
                                            : cs_doc_downtime(report, row->served);
-    return row->differs ? FILLED(report, CS_T_HEAD_UP_TO, {"span", text}) : text;
+    return row->differs ? FILLED(report, CS_T_UP_TO, {"span", text}) : text;
 }
 
 bool cs_has_further_outages(const struct cs_served *served)

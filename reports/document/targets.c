@@ -264,9 +264,8 @@ static const char *excess_text(const struct cs_report *report, const struct cs_t
 {
     const struct cs_story *story = report->story;
     const char *excess = span_of(report, target->longest - target->limit);
-    return target->lasts
-               ? CS_FILLED(story->arena, story->language, CS_T_TARGET_AT_LEAST, {"span", excess})
-               : excess;
+    return target->lasts ? CS_FILLED(story->arena, story->language, CS_T_AT_LEAST, {"span", excess})
+                         : excess;
 }
 
 const char *cs_target_limit(const struct cs_report *report, const struct cs_target *target)
@@ -292,8 +291,8 @@ const char *cs_target_found(const struct cs_report *report, const struct cs_targ
 {
     bool unknown = target->kind == CS_TARGET_DATA && target->verdict == CS_VERDICT_UNDECIDED;
     return target->verdict == CS_VERDICT_NOT_EXERCISED ? ""
-           : unknown                        ? report->story->language->texts[CS_T_TARGET_UNKNOWN]
-           : target->longest == CS_TIME_MAX ? report->story->language->texts[CS_T_TARGET_ALL_DATA]
+           : unknown                        ? report->story->language->texts[CS_T_IS_UNKNOWN]
+           : target->longest == CS_TIME_MAX ? report->story->language->texts[CS_T_ALL_DATA]
                                             : span_of(report, target->longest);
 }
 
@@ -322,11 +321,11 @@ static const char *missed_text(const struct cs_report *report, const struct cs_t
 const char *cs_target_verdict(const struct cs_report *report, const struct cs_target *target)
 {
     static const enum cs_fixed_text missed[] = {CS_T_LEAD_MISSED_IN, CS_T_LEAD_MISSED_IN_ALL,
-                                                CS_T_LEAD_MISSED_BY, CS_T_LEAD_MISSED_ALL};
+                                                CS_T_MISSED_BY, CS_T_MISSED};
     static const enum cs_fixed_text texts[CS_VERDICTS] = {
-        [CS_VERDICT_PASS] = CS_T_LEAD_MET,
-        [CS_VERDICT_NOT_EXERCISED] = CS_T_LEAD_TARGET_UNTESTED,
-        [CS_VERDICT_UNDECIDED] = CS_T_LEAD_TARGET_OPEN};
+        [CS_VERDICT_PASS] = CS_T_MET,
+        [CS_VERDICT_NOT_EXERCISED] = CS_T_NOT_TESTED,
+        [CS_VERDICT_UNDECIDED] = CS_T_TARGET_OPEN};
     const struct cs_story *story = report->story;
     if (target->overall == CS_VERDICT_FAIL) {
         return missed_text(report, target, "", missed);

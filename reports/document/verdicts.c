@@ -59,7 +59,7 @@ static void just_before(const struct cs_document *document, const struct cs_expe
 static void add_result(struct cs_document *document, const struct cs_expect_verdict *verdict)
 {
     if (verdict->verdict == CS_VERDICT_NOT_EXERCISED) {
-        cs_doc_add(document, cs_doc_fixed(document, CS_T_TARGET_NOT_TESTED), CS_INK_DOUBT, 0);
+        cs_doc_add(document, cs_doc_fixed(document, CS_T_IS_UNTESTED), CS_INK_DOUBT, 0);
     } else {
         cs_doc_add_verdict(document, verdict->verdict, verdict->seq);
     }

@@ -19,7 +19,7 @@ static const char *writer_text(const struct cs_log_words *words, const struct cs
         return CS_LOG_SAY(words, CS_T_INCIDENT_IS_DERIVED, {"what", line->node});
     }
     if (line->node != NULL || line->process == 0) {
-        return line->node != NULL ? line->node : cs_log_fixed(words, CS_T_INCIDENT_UNKNOWN);
+        return line->node != NULL ? line->node : cs_log_fixed(words, CS_T_IS_UNKNOWN);
     }
     return CS_LOG_SAY(
         words, CS_T_INCIDENT_PROCESS,
@@ -143,7 +143,7 @@ static void add_events(const struct cs_incident_layout *layout)
 {
     struct cs_document *document = layout->document;
     size_t count = count_listed(layout->summary->incident, true);
-    cs_doc_section(document, "events", CS_T_EVENTS);
+    cs_doc_section(document, "events", CS_T_WINDOWS_EVENTS);
     cs_doc_text(document, CS_INK_PLAIN,
                 cs_doc_fixed(document,
                              count == 0 ? CS_T_INCIDENT_EVENTS_NONE : CS_T_INCIDENT_EVENTS_INTRO));
@@ -224,10 +224,9 @@ static void add_periods(const struct cs_incident_layout *layout)
         const struct cs_log_period *period = &evidence->periods[i];
         enum cs_fixed_text log = period->format == CS_FORMAT_CLUSTER_LOG ? CS_T_INCIDENT_LOG_CLUSTER
                                  : period->format == CS_FORMAT_ERRORLOG  ? CS_T_INCIDENT_LOG_SQL
-                                                                         : CS_T_INCIDENT_LOG_EVENTS;
+                                                                         : CS_T_WINDOWS_EVENTS;
         cs_doc_add(document,
-                   period->node != NULL ? period->node
-                                        : cs_doc_fixed(document, CS_T_INCIDENT_UNKNOWN),
+                   period->node != NULL ? period->node : cs_doc_fixed(document, CS_T_IS_UNKNOWN),
                    CS_INK_PLAIN, 0);
         cs_doc_add(document, cs_doc_fixed(document, log), CS_INK_PLAIN, 0);
         cs_doc_add(document, cs_log_period_text(layout->words, period->first, period->last),

@@ -28,8 +28,8 @@ void cs_incident_add_roles(const struct cs_incident_layout *layout, size_t most)
         {cs_doc_fixed(document, CS_T_ROLE), CS_ALIGN_START, 4},
         {cs_doc_fixed(document, CS_T_INCIDENT_BEGIN), CS_ALIGN_START, 5},
         {cs_doc_fixed(document, CS_T_INCIDENT_END), CS_ALIGN_START, 5},
-        {cs_doc_fixed(document, CS_T_INCIDENT_LENGTH), CS_ALIGN_START, 5},
-        {cs_doc_fixed(document, CS_T_INCIDENT_OWNERS), CS_ALIGN_START, 4}};
+        {cs_doc_fixed(document, CS_T_INTERRUPTION), CS_ALIGN_START, 5},
+        {cs_doc_fixed(document, CS_T_NODE), CS_ALIGN_START, 4}};
     size_t shown = summary->n_rows < most ? summary->n_rows : most;
     bool has_owners = most >= CS_INCIDENT_MOST_ROLES; /* a first screen has no room for them */
     cs_doc_table(document, NULL, columns, CS_LEN(columns) - !has_owners);
@@ -132,11 +132,10 @@ void cs_incident_add_steps(const struct cs_incident_layout *layout)
     const struct cs_log_words *words = layout->words;
     const struct cs_incident_steps *steps = cs_incident_steps_make(layout->summary,
                                                                    CS_INCIDENT_MOST_STEPS);
-    const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_TIME), CS_ALIGN_START, 0},
-        {cs_doc_fixed(document, CS_T_INCIDENT_EVENT), CS_ALIGN_START, 5},
-        {cs_doc_fixed(document, CS_T_SOURCE), CS_ALIGN_START, 3}};
-    cs_doc_section(document, "steps", CS_T_LEAD_HAPPENED);
+    const struct cs_column columns[] = {{cs_doc_fixed(document, CS_T_TIME), CS_ALIGN_START, 0},
+                                        {cs_doc_fixed(document, CS_T_EVENT), CS_ALIGN_START, 5},
+                                        {cs_doc_fixed(document, CS_T_SOURCE), CS_ALIGN_START, 3}};
+    cs_doc_section(document, "steps", CS_T_WHAT_HAPPENED);
     cs_doc_set_more(document, layout->summary->when);
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t i = 0; i < steps->count; i++) {
@@ -198,11 +197,11 @@ void cs_incident_add_certainty(const struct cs_incident_layout *layout)
         add_statements(document, CS_T_INCIDENT_SEEN, CS_T_INCIDENT_SEEN_IS, &summary->seen);
     }
     add_statements(document, CS_T_INCIDENT_DERIVED, CS_T_INCIDENT_DERIVED_IS, &summary->derived);
-    add_statements(document, CS_T_INCIDENT_OPEN, CS_T_INCIDENT_OPEN_IS, &summary->unknown);
+    add_statements(document, CS_T_UNKNOWN, CS_T_INCIDENT_OPEN_IS, &summary->unknown);
 }
 
 void cs_incident_add_limits(const struct cs_incident_layout *layout)
 {
-    cs_doc_section(layout->document, "limits", CS_T_LEAD_LIMITS);
+    cs_doc_section(layout->document, "limits", CS_T_LIMITATIONS);
     add_list(layout->document, &layout->summary->limits);
 }

@@ -87,8 +87,8 @@ static size_t add_notes(const struct screen *screen, size_t first)
     static const enum cs_fixed_text labels[] = {[CS_IMPORT_ATTENTION] = CS_T_IMPORT_ATTENTION,
                                                 [CS_IMPORT_FAILED_STEP] = CS_T_IMPORT_FAILED_STEP,
                                                 [CS_IMPORT_LEFT_OUT] = CS_T_IMPORT_LEFT_OUT,
-                                                [CS_IMPORT_ASSUMED] = CS_T_IMPORT_ASSUMED,
-                                                [CS_IMPORT_MEASURED] = CS_T_IMPORT_MEASURED};
+                                                [CS_IMPORT_ASSUMED] = CS_T_ASSUMED_LABEL,
+                                                [CS_IMPORT_MEASURED] = CS_T_MEASURED};
     static const size_t shown[] = {
         [CS_IMPORT_LEFT_OUT] = 3, [CS_IMPORT_ASSUMED] = 2, [CS_IMPORT_MEASURED] = 1};
     const struct cs_imported_design *design = screen->summary->report->design;
@@ -147,7 +147,7 @@ static void add_durations(const struct screen *screen)
         {"count", cs_log_number(screen->words, all)});
     const struct cs_column columns[] = {
         {title, CS_ALIGN_START, 1},
-        {cs_doc_fixed(document, CS_T_IMPORT_MEDIAN), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_MEDIAN), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_IMPORT_RANGE), CS_ALIGN_START, 0},
         {cs_doc_fixed(document, CS_T_IMPORT_OBSERVATIONS), CS_ALIGN_END, 0}};
     begin_part(screen);
@@ -177,11 +177,11 @@ static void add_incidents(const struct screen *screen)
                                                                                            : NULL;
     }
     const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_IMPORT_NUMBER), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_NUMBER_COLUMN), CS_ALIGN_END, 0},
         {words.day != NULL ? day : CS_LOG_SAY(&words, CS_T_IMPORT_WHEN, {"zone", zone}),
          CS_ALIGN_START, 0},
-        {cs_doc_fixed(document, CS_T_INCIDENT_WHAT), CS_ALIGN_START, 3},
-        {cs_doc_fixed(document, CS_T_INCIDENT_LENGTH), CS_ALIGN_START, 2}};
+        {cs_doc_fixed(document, CS_T_WHAT_HAPPENED), CS_ALIGN_START, 3},
+        {cs_doc_fixed(document, CS_T_INTERRUPTION), CS_ALIGN_START, 2}};
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t i = 0; i < summary->n_incidents; i++) {
         const struct cs_incident *incident = summary->incidents[i];
@@ -225,7 +225,7 @@ static const char *names_of(const struct screen *screen, const struct cs_problem
     const char *names = cs_text_keep(screen->words->arena, &text);
     return shown == group->count
                ? names
-               : CS_LOG_SAY(screen->words, CS_T_FRONT_AND_MORE, {"names", names},
+               : CS_LOG_SAY(screen->words, CS_T_NAMES_AND_MORE, {"names", names},
                             {"count", cs_log_number(screen->words, group->count - shown)});
 }
 

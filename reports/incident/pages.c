@@ -5,7 +5,7 @@
 static void add_timeline(const struct cs_incident_layout *layout)
 {
     struct cs_document *document = layout->document;
-    cs_doc_section(document, "overview", CS_T_LEAD_TIMELINE);
+    cs_doc_section(document, "overview", CS_T_TIMELINE);
     cs_doc_set_more(document, layout->summary->when);
     cs_doc_picture(document, CS_PICTURE_OWN, cs_doc_fixed(document, CS_T_INCIDENT_SHOWS));
     document->blocks[document->count - 1].draw = cs_incident_timeline_svg;
@@ -41,7 +41,7 @@ struct cs_document *cs_incident_document(const struct cs_incident_summary *summa
         cs_incident_add_rules(&layout);
     }
     if (cs_has_appendix(summary->cover)) {
-        cs_doc_part(document, cs_doc_fixed(document, CS_T_LEAD_APPENDIX));
+        cs_doc_part(document, cs_doc_fixed(document, CS_T_APPENDIX));
         cs_incident_add_appendix(&layout);
         cs_incident_add_terms(&layout);
     }

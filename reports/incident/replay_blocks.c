@@ -58,10 +58,10 @@ static void add_milestones(const struct cs_incident_layout *layout, size_t most,
     const struct cs_replay_summary *summary = layout->summary->replay;
     const struct cs_replay_trial *best = summary->replay->trials;
     const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_REPLAY_MILESTONE), CS_ALIGN_START, 8},
+        {cs_doc_fixed(document, CS_T_EVENT), CS_ALIGN_START, 8},
         {cs_doc_fixed(document, CS_T_REPLAY_LOGGED), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_REPLAY_SIMULATED), CS_ALIGN_START, 5},
-        {cs_doc_fixed(document, CS_T_REPLAY_RESULT), CS_ALIGN_START, 0}};
+        {cs_doc_fixed(document, CS_T_RESULT), CS_ALIGN_START, 0}};
     most = best->n_rows == most + 1 ? best->n_rows : most;
     const bool *is_chosen = choose_rows(document->arena, best, ranks, &most);
     cs_doc_table(document, NULL, columns, CS_LEN(columns));

@@ -203,7 +203,7 @@ static const char *outages_text(const struct cs_log_words *words,
                                  {"length", cs_say_span(words->arena, (double)it->total)}));
     }
     if (list == NULL && replay->trials->runs_alike < replay->trials->runs) {
-        list = cs_log_fixed(words, CS_T_REPLAY_OUTAGE_NONE);
+        list = cs_log_fixed(words, CS_T_NONE);
     }
     return list == NULL ? cs_log_fixed(words, CS_T_REPLAY_NO_OUTAGE)
                         : CS_LOG_SAY(words, CS_T_REPLAY_OUTAGES, {"list", list});
@@ -343,7 +343,7 @@ static void assume_all(const struct cs_log_words *words, struct cs_replay_summar
             list = listed(words, list, ", ",
                           note->node == NULL
                               ? note->name
-                              : CS_LOG_SAY(words, CS_T_REPLAY_OWNER, {"name", note->name},
+                              : CS_LOG_SAY(words, CS_T_NAME_ON_NODE, {"name", note->name},
                                            {"node", note->node}));
         }
     }

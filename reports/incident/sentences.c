@@ -506,7 +506,7 @@ const char *cs_incident_effect(const struct cs_log_words *words, const struct cs
     }
     if (longest == NULL) {
         return cs_log_fixed(words, cs_incident_may_have_other_roles(incident)
-                                       ? CS_T_INCIDENT_UNKNOWN
+                                       ? CS_T_IS_UNKNOWN
                                        : CS_T_INCIDENT_NONE_SEEN);
     }
     const char *text = longest->end.certainty == CS_CERTAINTY_UNKNOWN &&

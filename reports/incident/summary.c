@@ -62,7 +62,7 @@ static const char *end_text(const struct cs_log_words *words, const struct cs_in
 
 static const char *owners_text(const struct cs_log_words *words, const struct cs_interruption *of)
 {
-    const char *unknown = cs_log_fixed(words, CS_T_INCIDENT_UNKNOWN);
+    const char *unknown = cs_log_fixed(words, CS_T_IS_UNKNOWN);
     const char *from = of->from_node != NULL ? of->from_node : unknown;
     if (of->to_node == NULL || cs_same_name(of->from_node, of->to_node)) {
         return from;

@@ -64,7 +64,7 @@ static void add_unknown(const struct cs_incident_layout *layout)
     }
     cs_doc_facts(layout->document);
     for (size_t i = 0; i <= shown; i++) {
-        cs_doc_add(layout->document, i == 0 ? cs_log_fixed(layout->words, CS_T_INCIDENT_OPEN) : "",
+        cs_doc_add(layout->document, i == 0 ? cs_log_fixed(layout->words, CS_T_UNKNOWN) : "",
                    CS_INK_FAINT, 0);
         cs_doc_add(layout->document, texts[i], CS_INK_PLAIN, 0);
     }

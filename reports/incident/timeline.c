@@ -140,7 +140,7 @@ static void draw_legend(struct cs_drawing *drawing, const struct used *used)
 {
     static const enum cs_fixed_text texts[CS_LANE_STATES] = {
         [CS_LANE_LOGGED] = CS_T_INCIDENT_KEY_LOGGED,
-        [CS_LANE_UNKNOWN] = CS_T_INCIDENT_KEY_UNKNOWN,
+        [CS_LANE_UNKNOWN] = CS_T_UNKNOWN,
         [CS_LANE_SUSPECT] = CS_T_INCIDENT_KEY_SIGN,
         [CS_LANE_OUT] = CS_T_INCIDENT_KEY_OUT};
     static const enum cs_fixed_text marks[CS_LANE_MARKS] = {
@@ -190,9 +190,8 @@ static void draw_lanes(struct cs_drawing *drawing, const struct cs_incident_summ
     struct cs_row *rows = CS_NEW_ARRAY(drawing->arena, struct cs_row,
                                        lanes->n_nodes + lanes->n_roles + 2);
     struct used used = {0};
-    size_t count = add_rows(drawing, rows, CS_T_INCIDENT_LANE_NODES, lanes->nodes, lanes->n_nodes);
-    count += add_rows(drawing, rows + count, CS_T_INCIDENT_LANE_ROLES, lanes->roles,
-                      lanes->n_roles);
+    size_t count = add_rows(drawing, rows, CS_T_NODES, lanes->nodes, lanes->n_nodes);
+    count += add_rows(drawing, rows + count, CS_T_ROLES, lanes->roles, lanes->n_roles);
     cs_drawing_place(drawing, rows, count, room_for_figures(drawing, rows, count));
     int bottom = drawing->y;
     for (size_t i = 0; i < count; i++) {

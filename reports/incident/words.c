@@ -54,7 +54,7 @@ const char *cs_log_names_text(const struct cs_log_words *words, const struct cs_
     const char *text = names->list[0];
     for (size_t i = 1; i < names->count; i++) {
         text = i + 1 == names->count && !names->has_others
-                   ? CS_LOG_SAY(words, CS_T_INCIDENT_AND, {"first", text}, {"last", names->list[i]})
+                   ? CS_LOG_SAY(words, CS_T_AND_LAST, {"first", text}, {"last", names->list[i]})
                    : cs_arena_printf(words->arena, "%s, %s", text, names->list[i]);
     }
     return names->has_others ? CS_LOG_SAY(words, CS_T_INCIDENT_AND_OTHERS, {"names", text}) : text;
@@ -99,7 +99,7 @@ const char *cs_log_citation(const struct cs_log_words *words, const struct cs_lo
 
 const char *cs_log_sql_name(const struct cs_log_words *words, const char *instance)
 {
-    const char *plain = cs_log_fixed(words, CS_T_LOGGED_SQL);
+    const char *plain = cs_log_fixed(words, CS_T_SQL_SERVER);
     if (instance == NULL || strncmp(instance, plain, strlen(plain)) == 0) {
         return instance == NULL ? plain : instance;
     }
@@ -134,7 +134,7 @@ const char *cs_log_period_text(const struct cs_log_words *words, cs_instant firs
     const char *end = cs_log_time(&own, last);
     return strcmp(end, cs_log_time(&own, first)) == 0
                ? begin
-               : CS_LOG_SAY(words, CS_T_INCIDENT_PERIOD, {"first", begin}, {"last", end});
+               : CS_LOG_SAY(words, CS_T_FIRST_TO_LAST, {"first", begin}, {"last", end});
 }
 
 /* ---- Interruptions ---- */
@@ -219,10 +219,10 @@ const char *cs_interruption_length(const struct cs_log_words *words,
         return interruption->least >= CS_TELLING_MINIMUM
                    ? CS_LOG_SAY(words, CS_T_INCIDENT_AT_LEAST, {"least", least})
                : at_most != NULL ? at_most
-                                 : cs_log_fixed(words, CS_T_INCIDENT_UNKNOWN);
+                                 : cs_log_fixed(words, CS_T_IS_UNKNOWN);
     }
     if (interruption->most < MILLISECOND) {
-        return cs_log_fixed(words, CS_T_INCIDENT_INSTANT);
+        return cs_log_fixed(words, CS_T_LESS_THAN_1MS);
     }
     if (interruption->least >= CS_MINUTE &&
         interruption->most - interruption->least <= 2 * CS_SECOND) {
@@ -233,7 +233,7 @@ const char *cs_interruption_length(const struct cs_log_words *words,
     if (strcmp(rounded, cs_say_span(words->arena, (double)interruption->least)) == 0) {
         return rounded;
     }
-    return CS_LOG_SAY(words, least == NULL ? CS_T_INCIDENT_UP_TO : CS_T_INCIDENT_RANGE,
+    return CS_LOG_SAY(words, least == NULL ? CS_T_UP_TO_MOST : CS_T_INCIDENT_RANGE,
                       {"least", least},
                       {"most", cs_say_span_above(words->arena, (double)interruption->most)});
 }

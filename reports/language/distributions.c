@@ -57,7 +57,7 @@ static const char *say_range(struct cs_arena *arena, const struct cs_language *l
     if (unit != NULL && strchr(unit + 1, ' ') == NULL && cs_same_text(unit, strchr(to, ' '))) {
         from = cs_arena_text(arena, from, (size_t)(unit - from));
     }
-    return CS_FILLED(arena, language, CS_T_VALUE_RANGE, {"from", from}, {"to", to});
+    return CS_FILLED(arena, language, CS_T_FROM_TO, {"from", from}, {"to", to});
 }
 
 static const char *say_observed(struct cs_arena *arena, const struct cs_language *language,

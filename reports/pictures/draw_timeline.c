@@ -80,7 +80,7 @@ static const char *name_calm_ones(const struct cs_drawing *drawing, const struct
     if (names.length > 0) {
         const char *list = count <= MOST
                                ? names.bytes
-                               : CS_FILLED(drawing->arena, drawing->language, CS_T_BRIEF_AND_MORE,
+                               : CS_FILLED(drawing->arena, drawing->language, CS_T_LIST_AND_MORE,
                                            {"list", names.bytes},
                                            {"count",
                                             cs_arena_printf(drawing->arena, "%zu", count - MOST)});

@@ -15,11 +15,15 @@ bool cs_lanes_are_brief(enum cs_lane_kind kind)
 enum cs_fixed_text cs_lanes_title(enum cs_lane_kind kind)
 {
     static const enum cs_fixed_text titles[CS_LANES] = {
-        [CS_LANE_CLIENT] = CS_T_LANES_CLIENTS,       [CS_LANE_ROLE] = CS_T_LANES_ROLES,
-        [CS_LANE_RESOURCE] = CS_T_LANES_RESOURCES,   [CS_LANE_DATABASE] = CS_T_LANES_DATABASES,
-        [CS_LANE_COMPONENT] = CS_T_LANES_COMPONENTS, [CS_LANE_NODE] = CS_T_LANES_NODES,
-        [CS_LANE_HOST] = CS_T_LANES_HOSTS,           [CS_LANE_NETWORK] = CS_T_LANES_NETWORKS,
-        [CS_LANE_DISK] = CS_T_LANES_DISKS,
+        [CS_LANE_CLIENT] = CS_T_LANES_CLIENTS,
+        [CS_LANE_ROLE] = CS_T_LANES_ROLES,
+        [CS_LANE_RESOURCE] = CS_T_LANES_RESOURCES,
+        [CS_LANE_DATABASE] = CS_T_DATABASES_TITLE,
+        [CS_LANE_COMPONENT] = CS_T_LANES_COMPONENTS,
+        [CS_LANE_NODE] = CS_T_LANES_NODES,
+        [CS_LANE_HOST] = CS_T_LANES_HOSTS,
+        [CS_LANE_NETWORK] = CS_T_NETWORKS,
+        [CS_LANE_DISK] = CS_T_DISKS,
     };
     return titles[kind];
 }
@@ -27,8 +31,8 @@ enum cs_fixed_text cs_lanes_title(enum cs_lane_kind kind)
 enum cs_fixed_text cs_tone_title(enum cs_tone tone)
 {
     static const enum cs_fixed_text titles[CS_TONES] = {
-        [CS_TONE_GOOD] = CS_T_TONE_GOOD, [CS_TONE_PENDING] = CS_T_TONE_PENDING,
-        [CS_TONE_BAD] = CS_T_TONE_BAD,   [CS_TONE_OFF] = CS_T_TONE_OFF,
+        [CS_TONE_GOOD] = CS_T_TONE_GOOD,  [CS_TONE_PENDING] = CS_T_TONE_PENDING,
+        [CS_TONE_BAD] = CS_T_UNAVAILABLE, [CS_TONE_OFF] = CS_T_TONE_OFF,
         [CS_TONE_CALM] = CS_T_TONE_CALM,
     };
     return titles[tone];
@@ -239,7 +243,7 @@ static void take(struct maker *maker, const struct cs_record *record)
         /* No record says when the other node takes over the users of a split brain. */
         const bool has_server = works && !cs_pair_is_split(maker->story, record->t_us);
         const char *const *texts = maker->story->language->texts;
-        begin_bar_of(maker, lane, record, texts[works ? CS_T_TONE_GOOD : CS_T_LANE_NOT_WORKING],
+        begin_bar_of(maker, lane, record, texts[works ? CS_T_TONE_GOOD : CS_T_UNAVAILABLE],
                      works ? CS_TONE_GOOD : CS_TONE_BAD,
                      has_server ? name_or_none(record->object) : NULL);
     } else {

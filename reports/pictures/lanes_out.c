@@ -105,7 +105,7 @@ static enum cs_fixed_text why_of(const struct cs_outage *outage)
     const struct cs_record *began = outage->began;
     bool stopped = began != NULL && began->kind == CS_KIND_WORK &&
                    strcmp(began->what, "stopped") == 0;
-    return stopped ? CS_T_LANE_STOPPED : CS_T_LANE_NOT_WORKING;
+    return stopped ? CS_T_LANE_STOPPED : CS_T_UNAVAILABLE;
 }
 
 static struct stretches outages_of(const struct cs_story *story, const struct cs_outages *outages,
@@ -119,7 +119,7 @@ static struct stretches outages_of(const struct cs_story *story, const struct cs
     for (size_t i = 0; i < served->n_outages; i++) {
         const struct cs_outage *outage = &served->outages[i];
         bool works_on = cs_outage_works_on(outages, served, outage);
-        bool is_lost = !works_on && why_of(outage) == CS_T_LANE_NOT_WORKING;
+        bool is_lost = !works_on && why_of(outage) == CS_T_UNAVAILABLE;
         found.list[found.count++] = (struct stretch){
             .from = outage->from,
             .to = outage->to,
@@ -194,7 +194,7 @@ static struct stretches losses_of(const struct cs_story *story, const char *reso
     const struct cs_records reserves = cs_records_about(story, CS_KIND_RESERVE, disk);
     struct stretches found = {CS_NEW_ARRAY(story->arena, struct stretch, works.count + 1), 0};
     const char *const *texts = story->language->texts;
-    enum cs_fixed_text state = disk == NULL ? CS_T_LANE_UNDETECTED : CS_T_LANE_NOT_WORKING;
+    enum cs_fixed_text state = disk == NULL ? CS_T_LANE_UNDETECTED : CS_T_UNAVAILABLE;
     for (size_t i = 0; i < works.count; i++) {
         const struct cs_record *work = works.list[i];
         if (strcmp(work->to, "working") == 0) {

@@ -46,7 +46,8 @@ static const char *say_headline(const struct cs_document *document,
 static void add_summary(struct cs_document *document, const struct cs_review_summary *summary)
 {
     cs_doc_headline(document, summary->tone, say_headline(document, summary), summary->counts);
-    if (summary->n_risks == 0) {
+    enum { FEW = 5 }; /* their table is on the same page */
+    if (summary->n_risks == 0 || (summary->n_rows <= FEW && document->cover->sections.count == 0)) {
         return;
     }
     cs_doc_section(document, "risks", CS_T_REVIEW_RISKS);
@@ -146,7 +147,7 @@ static bool has_costs(const struct cs_design_review *review)
 static void add_limits(struct cs_document *document, const struct cs_review_report *report)
 {
     const struct cs_design_review *review = report->review;
-    cs_doc_section(document, "limits", CS_T_LIMITS);
+    cs_doc_section(document, "limits", CS_T_LIMITATIONS);
     cs_doc_list(document);
     cs_doc_add(document,
                review->imported == NULL
@@ -204,7 +205,7 @@ struct cs_document *cs_tell_review(struct cs_arena *arena, const struct cs_revie
     }
     add_limits(document, report);
     if (used != 0) {
-        cs_doc_section(document, "sources", CS_T_REVIEW_SOURCES);
+        cs_doc_section(document, "sources", CS_T_SOURCES);
         cs_doc_finding_sources(document, used);
     }
     add_design(document, report->plan);

@@ -170,9 +170,9 @@ const char *cs_cameras_fact(const struct cs_story *story)
         return count;
     }
     const char *span = cs_span_text(story, least);
-    return FILLED(
-        story, with_cards == servers ? CS_T_FACT_EDGE_ALL : CS_T_FACT_EDGE_SOME,
-        {"count", count != NULL ? count : story->language->texts[CS_T_FACT_UNCOUNTED]},
-        {"span", least == most ? span : FILLED(story, CS_T_FACT_AT_LEAST, {"span", span})},
-        {"edge", cs_count_text(story, with_cards)}, {"servers", cs_count_text(story, servers)});
+    return FILLED(story, with_cards == servers ? CS_T_FACT_EDGE_ALL : CS_T_FACT_EDGE_SOME,
+                  {"count", count != NULL ? count : story->language->texts[CS_T_FACT_UNCOUNTED]},
+                  {"span", least == most ? span : FILLED(story, CS_T_AT_LEAST, {"span", span})},
+                  {"edge", cs_count_text(story, with_cards)},
+                  {"servers", cs_count_text(story, servers)});
 }

@@ -160,7 +160,7 @@ const char *cs_stated_text(const struct cs_story *story, const char *id, const c
 {
     const char *text = set_text(story, id, property);
     return text != NULL && cs_same_text(cs_story_set(story, id, property, 0)->rule, "assumed")
-               ? FILLED(story, CS_T_LEAD_ASSUMED_VALUE, {"value", text})
+               ? FILLED(story, CS_T_VALUE_ASSUMED, {"value", text})
                : text;
 }
 
@@ -399,7 +399,7 @@ const char *cs_consequence_text(const struct cs_story *story, const struct cs_re
     }
     const char *host = cs_domain_at(story, record->subject, record->t_us);
     const char *program = cs_is_part(record->subject, CS_PT_INSTANCE)
-                              ? story->language->texts[CS_T_BRIEF_SQL]
+                              ? story->language->texts[CS_T_SQL_SERVER]
                           : text == CS_T_EFFECT_ALONE ? cs_story_name(record->from)
                                                       : cs_story_name(record->subject);
     return CS_FILLED(

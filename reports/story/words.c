@@ -38,7 +38,7 @@ static const char *fixed(const struct cs_story *story, enum cs_fixed_text text)
 
 static const char *or_none(const struct cs_story *story, const char *text)
 {
-    return text == NULL ? fixed(story, CS_T_NOBODY) : cs_story_name(text);
+    return text == NULL ? fixed(story, CS_T_NONE) : cs_story_name(text);
 }
 
 static const char *bytes_of(const struct cs_text *text)

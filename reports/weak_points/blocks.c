@@ -104,7 +104,7 @@ static void add_effects(const struct cs_weak_layout *layout, const struct cs_wea
     const struct cs_placement *placement = row->finding->placement;
     const struct fact facts[] = {
         {CS_T_WEAK_UNAVAILABLE, layout->paper == NULL && row->rescue == NULL ? outages : NULL},
-        {CS_T_WEAK_WHEN, placement == NULL ? NULL : placement->condition},
+        {CS_T_WHEN, placement == NULL ? NULL : placement->condition},
         {CS_T_WEAK_COMPARED, row->alone},
         {CS_T_WEAK_TIMING, row->timing},
         {CS_T_WEAK_ENDS, row->ending},
@@ -139,7 +139,7 @@ static void add_advice(const struct cs_weak_layout *layout, const struct cs_weak
         .option = ""};
     const struct cs_advice *advice = row->advice != NULL ? row->advice : &none;
     const struct fact facts[] = {{CS_T_ADVICE_EFFECT, advice->effect},
-                                 {CS_T_WEAK_PRICE, advice->price},
+                                 {CS_T_PRICE, advice->price},
                                  {CS_T_WEAK_SIDE_EFFECTS, cs_weak_side_effects(advice)},
                                  {CS_T_ADVICE_DRAWBACK, advice->drawback},
                                  {CS_T_WEAK_ALSO, row->alert == NULL ? NULL : row->alert->title}};
@@ -161,7 +161,7 @@ void cs_weak_add_finding(const struct cs_weak_layout *layout, const struct cs_we
     const struct cs_weak_finding *finding = row->finding;
     cs_doc_heading(document, row->number[0] == '\0'
                                  ? row->label
-                                 : CS_WEAK_SAY(&layout->summary->words, CS_T_WEAK_HEADING,
+                                 : CS_WEAK_SAY(&layout->summary->words, CS_T_NUMBERED,
                                                {"number", row->number}, {"title", row->label}));
     if (finding->is_new || finding->is_worse || finding->is_better) {
         enum cs_fixed_text change = finding->is_worse ? CS_T_WEAK_IS_WORSE : CS_T_WEAK_IS_BETTER;
@@ -208,7 +208,7 @@ static void add_miss(const struct cs_weak_layout *layout, const struct cs_weak_f
     cs_doc_add(layout->document, cs_weak_failure_label(words, failure), CS_INK_PLAIN, 0);
     cs_doc_add(layout->document,
                count == 1 ? name
-                          : CS_WEAK_SAY(words, CS_T_WEAK_AND_MORE, {"list", name},
+                          : CS_WEAK_SAY(words, CS_T_LIST_AND_MORE, {"list", name},
                                         {"count", cs_say_whole(words->arena, count - 1)}),
                CS_INK_PLAIN, 0);
     cs_doc_add(layout->document, cs_weak_worst(words, first), CS_INK_BOLD, 0);
@@ -220,8 +220,8 @@ void cs_weak_add_missed(const struct cs_weak_layout *layout)
     struct cs_document *document = layout->document;
     const struct cs_weak_points *points = layout->summary->points;
     const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_WEAK_FAILURE), CS_ALIGN_START, 3},
-        {cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 2},
+        {cs_doc_fixed(document, CS_T_FAILURE), CS_ALIGN_START, 3},
+        {cs_doc_fixed(document, CS_T_SERVICE), CS_ALIGN_START, 2},
         {cs_doc_fixed(document, CS_T_WEAK_OUTAGE), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_WEAK_ALLOWED), CS_ALIGN_END, 0}};
     if (points->n_missed == 0) {

@@ -8,7 +8,7 @@ static const char *say_length(const struct cs_weak_words *words, cs_time span, b
                               enum cs_recovery recovery)
 {
     static const enum cs_fixed_text ends[CS_RECOVERIES] = {
-        CS_T_WEAK_AT_LEAST, CS_T_WEAK_UNTIL_MANUAL, CS_T_WEAK_UNTIL_REPAIR, CS_T_WEAK_UNTIL_NONE};
+        CS_T_AT_LEAST, CS_T_WEAK_UNTIL_MANUAL, CS_T_UNTIL_ITS_REPAIR, CS_T_WEAK_UNTIL_NONE};
     const char *text = cs_weak_span(words, span);
     return lasts ? CS_WEAK_SAY(words, ends[recovery], {"span", text}) : text;
 }
@@ -77,7 +77,7 @@ static struct cs_weak_line line_of(const struct cs_weak_words *words,
         .service = say_affected(words, outage->service, outage->servers, cameras),
         .outage = cs_weak_worst(words, outage)};
     bool is_span = !outage->lasts || outage->recovery == CS_RECOVERY_AUTOMATIC;
-    line.how_long = is_span ? CS_WEAK_SAY(words, CS_T_WEAK_FOR, {"span", line.outage})
+    line.how_long = is_span ? CS_WEAK_SAY(words, CS_T_FOR_SPAN, {"span", line.outage})
                             : line.outage;
     line.brief = CS_WEAK_SAY(words, CS_T_WEAK_OF_SERVICE, {"service", line.service},
                              {"outage", line.outage});
@@ -159,8 +159,8 @@ static const char *say_named(const struct cs_weak_words *words, const struct cs_
         const char *part = shares ? name
                                   : cs_arena_printf(words->arena, "%s %s", name, line->how_long);
         said = shares ? said : 0;
-        const enum cs_fixed_text joint = said == 0   ? CS_T_WEAK_AND_ALSO
-                                         : said == 1 ? CS_T_WEAK_AND
+        const enum cs_fixed_text joint = said == 0   ? CS_T_AND_ALSO
+                                         : said == 1 ? CS_T_AND_SECOND
                                                      : CS_T_WEAK_COMMA;
         text = text == NULL ? part : CS_WEAK_SAY(words, joint, {"first", part}, {"second", text});
         later = line;

@@ -14,7 +14,7 @@ static void add_changes(const struct cs_weak_layout *layout)
     if (summary->n_changes == 0) {
         return;
     }
-    cs_doc_section(document, "advice", CS_T_ADVICE);
+    cs_doc_section(document, "advice", CS_T_RECOMMENDATIONS);
     cs_doc_recommendations(document);
     for (size_t i = 0; i < summary->n_changes; i++) {
         const struct cs_advice *advice = summary->changes[i].advice;
@@ -155,8 +155,8 @@ static void add_reasons(const struct cs_weak_layout *layout)
     struct cs_document *document = layout->document;
     const struct cs_weak_summary *summary = layout->summary;
     const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_WEAK_NUMBER), CS_ALIGN_START, 0},
-        {cs_doc_fixed(document, CS_T_WEAK_FAILURE), CS_ALIGN_START, 2},
+        {cs_doc_fixed(document, CS_T_NUMBER_COLUMN), CS_ALIGN_START, 0},
+        {cs_doc_fixed(document, CS_T_FAILURE), CS_ALIGN_START, 2},
         {cs_doc_fixed(document, CS_T_WEAK_REASON), CS_ALIGN_START, 3}};
     if (summary->points->n_findings == 0) {
         return;
@@ -266,7 +266,7 @@ struct cs_document *cs_weak_document(const struct cs_weak_summary *summary)
     add_summary(&layout);
     cs_doc_part(layout.document, !cs_has_appendix(layout.document->cover)
                                      ? ""
-                                     : cs_doc_fixed(layout.document, CS_T_FRONT_APPENDIX));
+                                     : cs_doc_fixed(layout.document, CS_T_APPENDIX));
     if (!is_short) {
         add_reasons(&layout);
     }

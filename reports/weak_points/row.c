@@ -30,7 +30,7 @@ const char *cs_weak_join(const struct cs_weak_words *words, const char *const *i
     }
     const char *list = cs_text_keep(words->arena, &out);
     return named == count ? list
-                          : CS_WEAK_SAY(words, CS_T_WEAK_AND_MORE, {"list", list},
+                          : CS_WEAK_SAY(words, CS_T_LIST_AND_MORE, {"list", list},
                                         {"count", cs_say_whole(words->arena, count - named)});
 }
 

@@ -211,7 +211,7 @@ static void select_lists(struct cs_weak_summary *summary, size_t room)
         {CS_T_WEAK_PAIRS, CS_T_WEAK_PAIRS_ARE},
         {CS_T_WEAK_LATENTS, CS_T_WEAK_LATENTS_ARE}};
     const struct cs_weak_points *points = summary->points;
-    enum cs_fixed_text no_pairs = points->is_partial ? CS_T_WEAK_NONE_YET : CS_T_WEAK_NONE;
+    enum cs_fixed_text no_pairs = points->is_partial ? CS_T_WEAK_NONE_YET : CS_T_NONE;
     no_pairs = points->is_single_only ? CS_T_WEAK_NOT_SIMULATED : no_pairs;
     for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {
         struct cs_weak_list *list = &summary->lists[kind];
@@ -229,8 +229,7 @@ static void select_lists(struct cs_weak_summary *summary, size_t room)
             summary->lists[kind].n_shown = 0;
         }
         list_shown(&summary->lists[kind]);
-        list_end(summary, &summary->lists[kind],
-                 kind == CS_WEAK_SINGLE ? CS_T_WEAK_NONE : no_pairs);
+        list_end(summary, &summary->lists[kind], kind == CS_WEAK_SINGLE ? CS_T_NONE : no_pairs);
     }
 }
 
@@ -240,15 +239,15 @@ static const char *say_differences(const struct cs_weak_summary *summary)
 {
     static const enum cs_fixed_text are[][2] = {{CS_T_WEAK_ARE_GONE_NONE, CS_T_WEAK_ARE_GONE},
                                                 {CS_T_WEAK_ARE_NEW_NONE, CS_T_WEAK_ARE_NEW},
-                                                {CS_T_WEAK_NONE, CS_T_WEAK_ARE_WORSE},
-                                                {CS_T_WEAK_NONE, CS_T_WEAK_ARE_BETTER}};
+                                                {CS_T_NONE, CS_T_WEAK_ARE_WORSE},
+                                                {CS_T_NONE, CS_T_WEAK_ARE_BETTER}};
     const size_t counts[] = {summary->gone.count, summary->added.count, summary->worse.count,
                              summary->better.count};
     const char *parts[CS_LEN(counts)];
     size_t n_parts = 0, all = 0;
     for (size_t i = 0; i < CS_LEN(counts); i++) {
         all += counts[i];
-        if (counts[i] > 0 || are[i][0] != CS_T_WEAK_NONE) {
+        if (counts[i] > 0 || are[i][0] != CS_T_NONE) {
             parts[n_parts++] = CS_WEAK_SAY(&summary->words, are[i][counts[i] > 0],
                                            {"count", whole(summary, counts[i])});
         }
@@ -262,7 +261,7 @@ static void select_differences(struct cs_weak_summary *summary)
 {
     const struct cs_weak_points *points = summary->points, *earlier = points->against;
     struct cs_weak_list *gone = &summary->gone;
-    summary->added = list_new(summary, "new", CS_T_WEAK_NEW, points->n_findings);
+    summary->added = list_new(summary, "new", CS_T_NEW, points->n_findings);
     summary->worse = list_new(summary, "worse", CS_T_WEAK_WORSE, points->n_findings);
     summary->better = list_new(summary, "better", CS_T_WEAK_BETTER, points->n_findings);
     *gone = list_new(summary, "gone", CS_T_WEAK_GONE, earlier->n_findings);
@@ -288,7 +287,7 @@ static void select_differences(struct cs_weak_summary *summary)
     for (size_t i = 0; i < CS_LEN(lists); i++) {
         lists[i]->shown = lists[i]->rows;
         lists[i]->n_shown = lists[i]->count < MOST_DIFFERENCES ? lists[i]->count : MOST_DIFFERENCES;
-        list_end(summary, lists[i], CS_T_WEAK_NONE);
+        list_end(summary, lists[i], CS_T_NONE);
     }
     summary->against = say_differences(summary);
 }

@@ -10,9 +10,9 @@ static bool has_column(const struct cs_weak_layout *layout, size_t column)
 
 static void begin_table(const struct cs_weak_layout *layout, const char *caption)
 {
-    static const enum cs_fixed_text titles[COLUMNS] = {CS_T_WEAK_NUMBER, CS_T_WEAK_FAILURE,
+    static const enum cs_fixed_text titles[COLUMNS] = {CS_T_NUMBER_COLUMN, CS_T_FAILURE,
                                                        CS_T_WEAK_OUTAGE, CS_T_FRONT_ONCE_IN,
-                                                       CS_T_WEAK_DOWNTIME};
+                                                       CS_T_DOWNTIME_PER_YEAR};
     static const unsigned weights[COLUMNS] = {[TITLE] = 8, [OUTAGE] = 7};
     struct cs_column columns[COLUMNS];
     size_t count = 0;
@@ -33,7 +33,7 @@ static void add_line(const struct cs_weak_layout *layout, const struct cs_weak_r
                      const struct cs_weak_line *line)
 {
     bool is_first = line == row->merged;
-    enum cs_fixed_text unknown = row->period == NULL ? CS_T_WEAK_NO_RATE : CS_T_WEAK_UNKNOWN;
+    enum cs_fixed_text unknown = row->period == NULL ? CS_T_WEAK_NO_RATE : CS_T_IS_UNKNOWN;
     const char *const cells[COLUMNS] = {
         is_first ? row->number : "", is_first ? row->label : "",
         line->missed && layout->paper == NULL
@@ -71,7 +71,7 @@ static void add_lists(const struct cs_weak_layout *layout, const struct cs_weak_
             CS_WEAK_SAY(&layout->summary->words, CS_T_WEAK_LIST_TITLE, {"title", list->title},
                         {"count", list->extent}),
             has_titles ? cs_doc_fixed(document, CS_T_WEAK_OUTAGE) : "", "",
-            has_titles ? cs_doc_fixed(document, CS_T_WEAK_PER_YEAR) : ""};
+            has_titles ? cs_doc_fixed(document, CS_T_PER_YEAR) : ""};
         needs_titles = needs_titles && !has_titles;
         for (size_t k = 0; k < COLUMNS; k++) {
             if (has_column(layout, k)) {

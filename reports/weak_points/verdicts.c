@@ -25,11 +25,11 @@ const char *cs_weak_bounded(const struct cs_weak_words *words,
                             const struct cs_single_standing *verdict, const char *outage)
 {
     if (verdict->lasts && verdict->result == CS_TARGET_MET && verdict->at_most == 0) {
-        outage = words->language->texts[CS_T_WEAK_NO_OUTAGE]; /* people act before it begins */
+        outage = words->language->texts[CS_T_NO_OUTAGE]; /* people act before it begins */
     } else if (verdict->lasts && (verdict->result == CS_TARGET_MET || verdict->tasks != 0)) {
         const bool is_manual = verdict->tasks != 0 && verdict->recovery == CS_RECOVERY_MANUAL;
-        outage = CS_WEAK_SAY(words, is_manual ? CS_T_TASKS_AT_MOST : CS_T_WEAK_AT_MOST,
-                             {"outage", outage}, {"span", cs_weak_span(words, verdict->at_most)});
+        outage = CS_WEAK_SAY(words, is_manual ? CS_T_UP_TO : CS_T_WEAK_AT_MOST, {"outage", outage},
+                             {"span", cs_weak_span(words, verdict->at_most)});
     }
     return cs_say_with_tasks(words->arena, words->language, outage, verdict->tasks);
 }
@@ -59,7 +59,7 @@ static struct cs_weak_judgement judgement_of(const struct cs_weak_summary *summa
         .verdict = verdict,
         .outage = words->language->texts[verdict->is_always_out ? CS_T_WEAK_NEVER_WORKS
                                          : is_video             ? CS_T_WEAK_NEVER_ALL_VIDEO
-                                                                : CS_T_WEAK_NO_OUTAGE]};
+                                                                : CS_T_NO_OUTAGE]};
     if (verdict->outage != NULL) {
         it.outage = cs_weak_bounded(words, verdict, cs_weak_worst(words, verdict->outage));
         it.row = row_with(summary, verdict->failure);
@@ -204,12 +204,18 @@ void cs_weak_add_verdicts(const struct cs_weak_layout *layout)
 
 /* ---- In full: a table for each target ---- */
 
-static const char *say_worst(const struct cs_weak_words *words, const struct cs_weak_judgement *it)
+/* With the number of its row, if the reader has that. */
+static const char *say_worst(const struct cs_weak_layout *layout,
+                             const struct cs_weak_judgement *it)
 {
-    return it->row == NULL
-               ? ""
-               : CS_WEAK_SAY(words, CS_T_WEAK_IN_ROW, {"title", it->verdict->failure->title},
-                             {"number", it->row->number});
+    if (it->row == NULL) {
+        return "";
+    }
+    const char *title = it->verdict->failure->title;
+    return it->row->is_shown || layout->paper != NULL || cs_has_appendix(layout->document->cover)
+               ? CS_WEAK_SAY(&layout->summary->words, CS_T_WEAK_IN_ROW, {"title", title},
+                             {"number", it->row->number})
+               : title;
 }
 
 void cs_weak_add_all_verdicts(const struct cs_weak_layout *layout)
@@ -218,7 +224,7 @@ void cs_weak_add_all_verdicts(const struct cs_weak_layout *layout)
     const struct cs_weak_summary *summary = layout->summary;
     const struct cs_weak_words *words = &summary->words;
     const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_WEAK_TYPE), CS_ALIGN_START, 0},
+        {cs_doc_fixed(document, CS_T_TYPE), CS_ALIGN_START, 0},
         {cs_doc_fixed(document, CS_T_WEAK_WORST_FAILURE), CS_ALIGN_START, 5},
         {cs_doc_fixed(document, CS_T_WEAK_OUTAGE), CS_ALIGN_START, 4},
         {cs_doc_fixed(document, CS_T_WEAK_HOW_OFTEN_MISSED), CS_ALIGN_START, 3}};
@@ -242,7 +248,7 @@ void cs_weak_add_all_verdicts(const struct cs_weak_layout *layout)
                                                                    : CS_T_WEAK_NO_RATE)
                                       : "";
             cs_doc_add(document, cs_failure_types[it->verdict->type].label, CS_INK_PLAIN, 0);
-            cs_doc_add(document, say_worst(words, it), CS_INK_PLAIN, 0);
+            cs_doc_add(document, say_worst(layout, it), CS_INK_PLAIN, 0);
             cs_doc_add(document,
                        with_limit(words, it->text, judged->limit > 0 ? 0 : it->verdict->limit),
                        ink_of(it), 0);

@@ -338,7 +338,7 @@ void cs_plan_prepare(const struct cs_planner *planner, struct cs_acceptance_plan
         name_shell(planner, &it.all);
     }
     cs_plan_confirm_changes(planner, &it.all, plan);
-    end_topic(planner, &it, CS_T_PLAN_TOPIC_CHANGES, CS_T_PLAN_TOPIC_CHANGES_WHY);
+    end_topic(planner, &it, CS_T_RECOMMENDED_CHANGES, CS_T_PLAN_TOPIC_CHANGES_WHY);
     if (plan->n_tests > 0) {
         add_agreements(planner, plan, &it.all);
         end_topic(planner, &it, CS_T_PLAN_TOPIC_AGREEMENTS, CS_T_PLAN_TOPIC_AGREEMENTS_WHY);

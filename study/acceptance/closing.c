@@ -109,8 +109,7 @@ void cs_plan_close(const struct cs_planner *planner, struct cs_acceptance_plan *
                                                    (size_t)design->n_groups + 1);
     cs_instruct(planner, &closing, CS_PLAN_TEXT(planner, CS_T_PLAN_CLOSE_RESTORED), NULL);
     if (design->n_nodes > 1) {
-        cs_instruct(planner, &closing, CS_PLAN_TEXT(planner, CS_T_PLAN_CLOSE_UP),
-                    cs_health_command);
+        cs_instruct(planner, &closing, CS_PLAN_TEXT(planner, CS_T_PLAN_LOOK), cs_health_command);
         cs_instruct(planner, &closing,
                     CS_PLAN_SAY(planner, CS_T_PLAN_CLOSE_ROLES,
                                 {"places", cs_placement_text(planner, planner->home)}),

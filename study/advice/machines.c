@@ -9,7 +9,7 @@ const char *cs_where(const struct cs_evidence *e, int domain)
         return NULL;
     }
     const struct cs_domain *place = &e->scenario->design->infrastructure.domains[domain];
-    return cs_advice_text(e->arena, place->type == CS_DOMAIN_HOST ? CS_T_ADVICE_ON : CS_T_ADVICE_IN,
+    return cs_advice_text(e->arena, place->type == CS_DOMAIN_HOST ? CS_T_ON_MACHINE : CS_T_IN_NAME,
                           &(struct cs_advice_words){.name = place->name});
 }
 

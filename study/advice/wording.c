@@ -90,8 +90,7 @@ const char *cs_advice_span(const struct cs_story *story, cs_time span)
 const char *cs_advice_downtime(const struct cs_story *story, cs_time span, bool lasts)
 {
     const struct cs_language *language = story->language;
-    const char *text = span == 0 ? language->texts[CS_T_ADVICE_NO_OUTAGE]
-                                 : cs_advice_span(story, span);
+    const char *text = span == 0 ? language->texts[CS_T_NO_OUTAGE] : cs_advice_span(story, span);
     return lasts ? CS_FILLED(story->arena, language, CS_T_ADVICE_OR_MORE, {"span", text}) : text;
 }
 

@@ -40,6 +40,16 @@ Test(first_reading, a_what_if_has_one_headline_in_every_format)
            0, "s\nj\nr.md\n");
 }
 
+Test(first_reading, a_document_lists_only_the_sources_and_findings_that_add_something)
+{
+    expect(INIT("--nodes S") "@ campaign d.json --years 20 --report a.md >o; @ check d.json "
+                             "--report c.md >o; "
+                             "@ campaign d.json --years 20 --set Failures.ServiceHang.Repair=5m "
+                             "--report b.md >o; "
+                             "grep -c '| Source |$' a.md b.md; grep -c 'Largest risks' c.md",
+           1, "a.md:0\nb.md:1\n0\n");
+}
+
 Test(first_reading, a_what_if_lasts_until_its_limit_is_decided)
 {
     expect(TWO_SITES "@ run d.json --fault 'PowerLoss Site A' --runs 1", 1,
@@ -205,13 +215,14 @@ Test(first_reading, a_limit_is_met_in_the_control_room_that_survives)
            0, "(<Room>)");
 }
 
-Test(first_reading, a_virtual_machine_without_a_gain_has_its_reason)
+Test(first_reading, an_option_without_a_gain_is_only_in_the_details_and_has_its_reason)
 {
-    expect(
-        INIT("--nodes S --target 'Log in=99.95%'") "@ assess d.json --years 100 --report r.md >o; "
-                                                   "grep 'as a virtual machine.*No notable effect' "
-                                                   "r.md",
-        0, "can cancel the gain");
+    expect(INIT("--nodes S --target 'Log in=99.95%'") "@ assess d.json --years 100 --report r.md "
+                                                      "--details" WIDE " >s; "
+                                                      "grep -l 'as a virtual machine.*No notable "
+                                                      "effect.*can cancel the gain' s r.md; grep "
+                                                      "-c 'as a virtual machine' r.md",
+           1, "s\n0\n");
 }
 
 Test(first_reading, the_choice_for_a_plan_says_that_nothing_is_owned)
@@ -321,8 +332,8 @@ Test(first_reading, lost_recording_is_a_weak_point_without_a_target)
 Test(first_reading, an_assessment_names_recording_without_a_target)
 {
     expect(UNPROTECTED "@ assess d.json --years 20 --forbid architecture --report r.md >o; "
-                       "grep -o 'at risk: Computer hardware\\|It is for recording' r.md | uniq",
-           0, "at risk: Computer hardware\nIt is for recording\n");
+                       "grep 'Recording has no target' r.md",
+           0, "at risk: Computer hardware");
 }
 
 #define SMALL INIT("--template xprotect --nodes S --cameras 290 --target 'Log in=99.9%'")

@@ -119,7 +119,7 @@ static void add_steps(struct cs_document *document, const char *service)
 
 static void add_facts(struct cs_document *document, const char *service)
 {
-    section(document, "glance", CS_T_LIMITS, NULL);
+    section(document, "glance", CS_T_LIMITATIONS, NULL);
     cs_doc_facts(document);
     cs_doc_fact(document, CS_T_CUSTOMER, "2 nodes, Windows Server 2019");
     cs_doc_fact(document, CS_T_SITE, service);
@@ -130,7 +130,7 @@ static void add_appendix(struct cs_document *document, const char *service)
     static const struct cs_column columns[] = {
         {"Time", CS_ALIGN_END, 0}, {"Component", CS_ALIGN_START, 1}, {"Event", CS_ALIGN_START, 2}};
     cs_doc_part(document, "Appendix");
-    section(document, "happened", CS_T_EVENTS, NULL);
+    section(document, "happened", CS_T_WINDOWS_EVENTS, NULL);
     cs_doc_answer(document, CS_INK_BAD, service);
     cs_doc_heading(document, service);
     cs_doc_set_more(document, "a note");
@@ -162,7 +162,7 @@ struct cs_document *made_blocks(const struct cs_report *report, const char *serv
     cs_doc_column(document);
     add_designs(document, service);
     cs_doc_columns_end(document);
-    section(document, "advice", CS_T_ADVICE, "Simulated");
+    section(document, "advice", CS_T_RECOMMENDATIONS, "Simulated");
     add_advice(document, service);
     cs_doc_text(document, CS_INK_BOLD, "Simulated, not measured.");
     cs_doc_set_more(document, "All failure rates are assumed.");
@@ -171,7 +171,7 @@ struct cs_document *made_blocks(const struct cs_report *report, const char *serv
     add_steps(document, service);
     cs_doc_column(document);
     add_facts(document, service);
-    section(document, "more-advice", CS_T_ADVICE, NULL);
+    section(document, "more-advice", CS_T_RECOMMENDATIONS, NULL);
     add_advice(document, service);
     cs_doc_columns_end(document);
     add_appendix(document, service);

@@ -122,7 +122,7 @@ void cs_tell_way_standing(struct cs_document *document, const struct cs_goal *go
                           const struct cs_goal_standing *standing, double chance)
 {
     if (standing->result == CS_TARGET_NONE) {
-        cs_doc_add(document, cs_doc_fixed(document, CS_T_WAYS_UNTESTED), CS_INK_DOUBT, 0);
+        cs_doc_add(document, cs_doc_fixed(document, CS_T_IS_UNTESTED), CS_INK_DOUBT, 0);
         return;
     }
     const bool is_met = standing->result == CS_TARGET_MET, is_sure = chance >= CS_NEARLY_ALL;

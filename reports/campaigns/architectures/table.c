@@ -38,7 +38,7 @@ const char *cs_say_way_parts(const struct cs_document *words, const struct cs_wa
 
 static const char *say_time(const struct cs_document *words, double us)
 {
-    return us > 0.0 ? cs_say_roughly(words->arena, us) : cs_doc_fixed(words, CS_T_WAYS_NONE);
+    return us > 0.0 ? cs_say_roughly(words->arena, us) : cs_doc_fixed(words, CS_T_NONE);
 }
 
 const char *cs_say_way_value(const struct cs_document *words, const struct cs_goal *goal,
@@ -46,16 +46,16 @@ const char *cs_say_way_value(const struct cs_document *words, const struct cs_go
 {
     bool is_data = goal->kind == CS_GOAL_DATA_LOSS && goal->unstored == NULL;
     const char *value = standing->all.lasts ? cs_doc_fixed(words, is_data ? CS_T_WAYS_ALL_DATA
-                                                                          : CS_T_WAYS_UNTIL_REPAIR)
+                                                                          : CS_T_UNTIL_ITS_REPAIR)
                         : is_data && !standing->value.known
-                            ? cs_doc_fixed(words, CS_T_WAYS_UNKNOWN)
+                            ? cs_doc_fixed(words, CS_T_IS_UNKNOWN)
                             : say_time(words, standing->value.value);
     if (standing->all.lasts && !is_data &&
         (standing->result == CS_TARGET_MET || standing->all.tasks != 0)) {
-        value = cs_say_with_tasks(words->arena, words->cover->language,
-                                  CS_SAID(words, CS_T_TASKS_AT_MOST,
-                                          {"span", say_time(words, (double)standing->all.at_most)}),
-                                  standing->all.tasks);
+        value = cs_say_with_tasks(
+            words->arena, words->cover->language,
+            CS_SAID(words, CS_T_UP_TO, {"span", say_time(words, (double)standing->all.at_most)}),
+            standing->all.tasks);
     }
     return value;
 }
@@ -76,8 +76,8 @@ static const char *say_type(const struct cs_document *words, enum cs_failure_typ
 
 static const char *say_outage(const struct cs_document *words, const struct cs_way_outage *outage)
 {
-    return outage->fault == NULL ? cs_doc_fixed(words, CS_T_WAYS_UNTESTED)
-           : outage->lasts       ? cs_doc_fixed(words, CS_T_WAYS_UNTIL_REPAIR)
+    return outage->fault == NULL ? cs_doc_fixed(words, CS_T_IS_UNTESTED)
+           : outage->lasts       ? cs_doc_fixed(words, CS_T_UNTIL_ITS_REPAIR)
                                  : say_time(words, (double)outage->length);
 }
 
@@ -106,7 +106,7 @@ static const char *data_at_risk(struct cell it)
 {
     const struct cs_way_loss *loss = &it.way->loss;
     const char *amount = loss->most == CS_TIME_MAX ? cs_doc_fixed(it.words, CS_T_WAYS_ALL_DATA)
-                         : loss->is_unknown        ? cs_doc_fixed(it.words, CS_T_WAYS_UNKNOWN)
+                         : loss->is_unknown        ? cs_doc_fixed(it.words, CS_T_IS_UNKNOWN)
                                                    : say_time(it.words, (double)loss->most);
     const char *cause = cs_failure_type_title(loss->type);
     return loss->fault == NULL || cause == NULL
@@ -123,7 +123,7 @@ static const char *single_points(struct cell it)
             text = cs_join(it.words, text, ", ", say_type(it.words, list[i].type));
         }
     }
-    return text != NULL ? text : cs_doc_fixed(it.words, CS_T_WAYS_NONE);
+    return text != NULL ? text : cs_doc_fixed(it.words, CS_T_NONE);
 }
 
 static const char *purchases(struct cell it)
@@ -161,7 +161,7 @@ static const char *count_of_purchases(struct cell it)
 
 static const char *cause(struct cell it)
 {
-    return it.way->causes.count == 0 ? cs_doc_fixed(it.words, CS_T_WAYS_NONE)
+    return it.way->causes.count == 0 ? cs_doc_fixed(it.words, CS_T_NONE)
                                      : it.way->causes.kinds[0].title;
 }
 
@@ -210,9 +210,9 @@ struct cs_way_cell cs_way_cell(const struct cs_document *words, const struct cs_
         [CS_ASPECT_DATA] = {"dataAtRisk", CS_T_WAYS_ROW_DATA, data_at_risk},
         [CS_ASPECT_POINTS] = {"singlePoints", CS_T_WAYS_ROW_POINTS, single_points},
         [CS_ASPECT_CAUSE] = {"largestCause", CS_T_WAYS_ROW_CAUSE, cause},
-        [CS_ASPECT_PRICE] = {"price", CS_T_WAYS_ROW_PRICE, price},
+        [CS_ASPECT_PRICE] = {"price", CS_T_PRICE, price},
         [CS_ASPECT_COUNT] = {"purchaseCount", CS_T_WAYS_ROW_COUNT, count_of_purchases},
-        [CS_ASPECT_EDITION] = {"edition", CS_T_WAYS_ROW_EDITION, edition},
+        [CS_ASPECT_EDITION] = {"edition", CS_T_SQL_SERVER, edition},
         [CS_ASPECT_PURCHASES] = {"purchases", CS_T_WAYS_ROW_BUY, purchases},
         [CS_ASPECT_CHANGES] = {"changes", CS_T_WAYS_IMPROVEMENTS, changes},
         [CS_ASPECT_VENDOR] = {"documented", CS_T_WAYS_ROW_VENDOR, vendor}};
@@ -227,7 +227,7 @@ const char *cs_say_way_title(const struct cs_document *words, const struct cs_ar
                              const struct cs_way *way)
 {
     const char *title = cs_doc_fixed(words, way->type->title);
-    return way == all->as_designed ? cs_doc_fixed(words, CS_T_WAYS_AS_DESIGNED)
+    return way == all->as_designed ? cs_doc_fixed(words, CS_T_AS_DESIGNED)
            : way->is_present
                ? CS_SAID(words, all->as_designed == NULL ? CS_T_WAYS_PRESENT : CS_T_WAYS_REVISED,
                          {"name", title})

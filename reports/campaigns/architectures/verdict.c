@@ -248,7 +248,7 @@ static const char *say_misfits(const struct cs_document *words, const struct cs_
         if (!is_said) {
             text = cs_join(words, text, " ",
                            CS_SAID(words, CS_T_WAYS_NOT_COMPARED,
-                                   {"name", cs_say_series(words, names, count, CS_T_ASSESS_AND)},
+                                   {"name", cs_say_series(words, names, count, CS_T_AND_LAST)},
                                    {"reason", reason}));
         }
     }

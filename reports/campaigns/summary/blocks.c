@@ -32,11 +32,11 @@ void cs_tell_target_rows(struct cs_document *document, const struct cs_target_ro
         return;
     }
     size_t designs = letters == NULL ? 1 : 2;
-    struct cs_column columns[4] = {{cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 3},
+    struct cs_column columns[4] = {{cs_doc_fixed(document, CS_T_SERVICE), CS_ALIGN_START, 3},
                                    {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, 3}};
     for (size_t side = 0; side < designs; side++) {
         columns[2 + side] = (struct cs_column){
-            letters == NULL ? cs_doc_fixed(document, CS_T_FRONT_RESULT)
+            letters == NULL ? cs_doc_fixed(document, CS_T_RESULT)
                             : CS_SAID(document, CS_T_FRONT_DESIGN, {"letter", letters[side]}),
             CS_ALIGN_START, 4};
     }
@@ -52,9 +52,10 @@ void cs_tell_target_rows(struct cs_document *document, const struct cs_target_ro
                 strcmp(result, row->results[0]) == 0) {
                 result = cs_doc_fixed(document, CS_T_ASSESS_SAME);
             }
-            cs_doc_add(document,
-                       result[0] != '\0' ? result : cs_doc_fixed(document, CS_T_FRONT_NO_TARGET),
-                       cs_standing_ink(row->standings[side]), 0);
+            cs_doc_add(
+                document, result[0] != '\0' ? result : cs_doc_fixed(document, CS_T_FRONT_NO_TARGET),
+                row->is_by_overlaps[side] ? CS_INK_DOUBT : cs_standing_ink(row->standings[side]),
+                0);
         }
     }
     cs_tell_optional(document, CS_INK_FAINT, rows->left_out);
@@ -88,8 +89,8 @@ static void tell_steps(struct cs_document *document, const struct cs_sweep_summa
     for (size_t i = 0; i < values; i++) {
         columns[i] = (struct cs_column){cs_sweep_title(summary->sweep, i), CS_ALIGN_START, 1};
     }
-    columns[values] = (struct cs_column){cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_END,
-                                         0};
+    columns[values] = (struct cs_column){cs_doc_fixed(document, CS_T_DOWNTIME_PER_YEAR),
+                                         CS_ALIGN_END, 0};
     columns[values + 1] = (struct cs_column){cs_doc_fixed(document, CS_T_SIZE_FIRST_DIFFERENCE),
                                              CS_ALIGN_END, 0};
     for (size_t i = 0; i < summary->n_others; i++) {
@@ -97,7 +98,7 @@ static void tell_steps(struct cs_document *document, const struct cs_sweep_summa
         columns[values + 2 + i] = (struct cs_column){summary->others[i], CS_ALIGN_END, 1};
     }
     cs_doc_table(document,
-                 summary->n_others > 0 ? cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR) : NULL,
+                 summary->n_others > 0 ? cs_doc_fixed(document, CS_T_DOWNTIME_PER_YEAR) : NULL,
                  columns, values + 2 + summary->n_others);
     for (size_t i = 0; i < summary->n_steps; i++) {
         const struct cs_step_row *row = &summary->steps[i];

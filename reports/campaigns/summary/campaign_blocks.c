@@ -17,14 +17,13 @@ static void tell_downtimes(struct cs_document *document, const struct cs_service
                            bool has_targets)
 {
     struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 4},
-        {cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_END, 0},
-        {cs_doc_fixed(document, has_targets ? CS_T_TARGET : CS_T_SIZE_AVAILABLE), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_SERVICE), CS_ALIGN_START, 4},
+        {cs_doc_fixed(document, CS_T_DOWNTIME_PER_YEAR), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, has_targets ? CS_T_TARGET : CS_T_AVAILABILITY), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_OUTAGES_YEAR), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_FRONT_90), CS_ALIGN_START, 4}};
     if (has_targets) {
-        columns[3] = (struct cs_column){cs_doc_fixed(document, CS_T_FRONT_RESULT), CS_ALIGN_START,
-                                        3};
+        columns[3] = (struct cs_column){cs_doc_fixed(document, CS_T_RESULT), CS_ALIGN_START, 3};
     }
     double most = 0;
     for (const struct cs_service_row *row = rows->list; row < rows->list + rows->count; row++) {
@@ -78,7 +77,7 @@ static void tell_causes(struct cs_document *document, const struct cs_campaign_s
                  {"name", cs_service_label(document, service->subject)}),
          CS_ALIGN_START, 3},
         {cs_doc_fixed(document, CS_T_FRONT_ONCE_IN), CS_ALIGN_START, 0},
-        {cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_START, 2}};
+        {cs_doc_fixed(document, CS_T_DOWNTIME_PER_YEAR), CS_ALIGN_START, 2}};
     cs_doc_section(document, "causes", CS_T_FRONT_CAUSES);
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t i = 0; i < summary->causes.count; i++) {
@@ -93,12 +92,14 @@ static void tell_causes(struct cs_document *document, const struct cs_campaign_s
 static void tell_advice(struct cs_document *document, const struct cs_campaign_summary *summary,
                         const struct cs_advice_list *advice)
 {
-    cs_summary_section(document, "advice", cs_doc_fixed(document, CS_T_ADVICE),
+    cs_summary_section(document, "advice", cs_doc_fixed(document, CS_T_RECOMMENDATIONS),
                        cs_doc_fixed(document, CS_T_FRONT_ADVICE_NOTE));
     cs_doc_recommendations(document);
     for (size_t i = 0; i < advice->count && i < CS_MOST_RECOMMENDATIONS; i++) {
-        cs_doc_add(document, advice->list[i].title, CS_INK_BOLD, 0);
         const struct cs_advice *it = &advice->list[i];
+        cs_doc_add(document,
+                   cs_advice_with_cost(document->arena, document->cover->language, it->title, it),
+                   CS_INK_BOLD, 0);
         const char *chance = it->doubt > 0 && summary->n_missed > 0 &&
                                      it->fixes >= summary->n_missed
                                  ? CS_SAID(document, CS_T_FRONT_HOLDS_IN,
@@ -115,16 +116,18 @@ void cs_tell_campaign_summary(struct cs_document *document,
                               const struct cs_campaign_summary *summary,
                               const struct cs_advice_list *advice)
 {
+    const bool has_advice = advice != NULL && advice->count > 0;
     tell_services(document, summary);
+    if (has_advice) {
+        tell_advice(document, summary, advice);
+    }
     if (summary->causes.count > 0) {
         tell_causes(document, summary);
     }
     cs_doc_section(document, "uncertainty", CS_T_FRONT_UNCERTAINTY);
     cs_tell_optional(document, CS_INK_PLAIN, summary->doubt.paragraph);
     cs_tell_optional(document, CS_INK_PLAIN, summary->statistics);
-    if (advice != NULL && advice->count > 0) {
-        tell_advice(document, summary, advice);
-    } else if (document->is_screen && (summary->n_missed > 0 || summary->n_targets == 0)) {
+    if (!has_advice && document->is_screen && (summary->n_missed > 0 || summary->n_targets == 0)) {
         cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_FRONT_ASK_ASSESS));
     }
     cs_doc_text(document, CS_INK_FAINT, summary->basis);

@@ -104,7 +104,7 @@ static const char *say_score(const struct cs_document *words, const struct score
                               : missed > 0           ? CS_T_FRONT_SOME_MISSED
                               : open == score->total ? CS_T_FRONT_ALL_OPEN
                               : open > 0             ? CS_T_FRONT_SOME_OPEN
-                                                     : CS_T_FRONT_ALL_MET;
+                                                     : CS_T_TARGETS_MET;
     const char *said = CS_SAID(words, text, {"total", cs_say_whole(words->arena, score->total)},
                                {"count", cs_say_whole(words->arena, missed > 0 ? missed : open)});
     return score->total == 0 ? ""

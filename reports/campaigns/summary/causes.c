@@ -158,7 +158,7 @@ static void set_spans(const struct cs_document *words, const struct cs_sizing_se
     int64_t unit = cs_rough_unit(total), units[MOST_CAUSES + 1];
     cs_apportion(us, rows->count, (int64_t)(cs_rough(total) / (double)unit), units);
     for (size_t i = 0; i < rows->count; i++) {
-        rows->list[i].spans[side] = us[i] == 0 ? cs_doc_fixed(words, CS_T_FRONT_NO_DOWNTIME)
+        rows->list[i].spans[side] = us[i] == 0 ? cs_doc_fixed(words, CS_T_NONE)
                                     : units[i] > 0
                                         ? cs_say_units(arena, units[i], unit)
                                         : CS_SAID(words, CS_T_SIZE_LESS_THAN,
@@ -253,7 +253,7 @@ struct cs_campaign_doubt cs_campaign_doubt_of(const struct cs_document *words,
     bool assumed = cs_sizing_is_assumed(guess->provenance);
     const struct cs_hole holes[] = {
         {"number", cs_say_guess(words, guess)},
-        {"why", cs_doc_fixed(words, assumed ? CS_T_SIZE_WHY_ASSUMED : CS_T_SIZE_WHY_DOUBT)},
+        {"why", cs_doc_fixed(words, assumed ? CS_T_FIRST_ASSUMED : CS_T_SIZE_WHY_DOUBT)},
         {"value", cs_say_parameter(words, guess->value)},
         {"name", cs_service_label(words, service->subject)},
         {"range", cs_say_range(words, guess->low_us, guess->high_us)}};

@@ -43,7 +43,7 @@ static const char *say_targets(const struct cs_document *words, const struct cs_
 static void tell_designs(struct cs_document *document, const struct cs_comparison_summary *summary)
 {
     const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_SIZE_A_DESIGN), CS_ALIGN_START, 7},
+        {cs_doc_fixed(document, CS_T_DESIGN), CS_ALIGN_START, 7},
         {summary->name, CS_ALIGN_START, 3},
         {CS_SAID(document, CS_T_FRONT_AGAINST, {"letter", summary->pair.letters[0]}), CS_ALIGN_END,
          0},
@@ -85,7 +85,7 @@ static void tell_services(struct cs_document *document, const struct cs_comparis
     const struct cs_pair *pair = &summary->pair;
     const struct cs_service_rows *rows = &summary->services;
     const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_START, 4},
+        {cs_doc_fixed(document, CS_T_DOWNTIME_PER_YEAR), CS_ALIGN_START, 4},
         {say_design(document, pair, 0), CS_ALIGN_END, 0},
         {say_design(document, pair, 1), CS_ALIGN_END, 0},
         {say_against(document, pair), CS_ALIGN_START, 4},
@@ -150,7 +150,7 @@ static void tell_dependencies(struct cs_document *document,
     for (size_t i = 0; i < summary->n_dependencies; i++) {
         const struct cs_dependency *dependency = &summary->dependencies[i];
         const struct cs_column columns[] = {
-            {dependency->number, CS_ALIGN_START, 1},
+            {cs_doc_sentence(document, dependency->number), CS_ALIGN_START, 1},
             {say_against(document, &summary->pair), CS_ALIGN_END, 0}};
         cs_doc_table(document, NULL, columns, CS_LEN(columns));
         for (size_t j = 0; j < CS_LEN(dependency->cases); j++) {
@@ -198,7 +198,7 @@ void cs_tell_comparison_summary(struct cs_document *document,
     }
     cs_tell_target_rows(document, &summary->targets, summary->pair.letters);
     if (summary->n_recommendations > 0) {
-        cs_doc_section(document, "advice", CS_T_ADVICE);
+        cs_doc_section(document, "advice", CS_T_RECOMMENDATIONS);
         cs_tell_recommendations(document, summary);
     }
     if (document->is_screen && summary->choice != SIZE_MAX &&

@@ -62,7 +62,10 @@ static const char *say_target_won(const struct cs_document *words,
                                                            : CS_T_FRONT_TARGET_WON_ALONE,
                            {"letter", summary->pair.letters[side]},
                            {"other", summary->pair.letters[!side]}, {"name", row->name},
-                           {"target", row->target});
+                           {"target", row->target},
+                           {"condition", row->standings[side] == CS_STANDING_MET_UNCERTAIN
+                                             ? cs_doc_fixed(words, CS_T_ASSESS_AS_ASSUMED)
+                                             : ""});
         }
     }
     return NULL;
@@ -70,8 +73,10 @@ static const char *say_target_won(const struct cs_document *words,
 
 /* ---- The verdict ---- */
 
-/* Always of the other design against A, as the tables are. */
-static const char *say_difference(const struct cs_document *words, const struct cs_pair *pair)
+/* Always of the other design against A, as the tables are. `is_named`: the headline has its title.
+ */
+static const char *say_difference(const struct cs_document *words, const struct cs_pair *pair,
+                                  bool is_named)
 {
     const struct cs_sizing_comparison *comparison = pair->comparison;
     enum cs_fixed_text text = pair->means == CS_MEANS_LESS      ? CS_T_FRONT_SAVES
@@ -79,10 +84,12 @@ static const char *say_difference(const struct cs_document *words, const struct 
                               : comparison->n_designs > 2       ? CS_T_FRONT_NONE_BETTER
                               : pair->means == CS_MEANS_MORE    ? CS_T_FRONT_ADDS
                                                                 : CS_T_FRONT_NO_DIFFERENCE;
-    return CS_SAID(words, text, {"design", name_of(words, comparison, pair->rival)},
-                   {"name", cs_service_label(words, pair->difference->subject)},
-                   {"span", cs_say_apart(words->arena, pair->services[0]->downtime_us.value,
-                                         pair->services[1]->downtime_us.value)});
+    return CS_SAID(
+        words, text,
+        {"design", is_named ? pair->letters[1] : name_of(words, comparison, pair->rival)},
+        {"name", cs_service_label(words, pair->difference->subject)},
+        {"span", cs_say_apart(words->arena, pair->services[0]->downtime_us.value,
+                              pair->services[1]->downtime_us.value)});
 }
 
 static const char *say_chance(const struct cs_document *words,
@@ -116,7 +123,7 @@ static struct cs_sizing_verdict find_verdict(const struct cs_document *words,
     const struct cs_sizing_difference *asked = cs_verdicts_difference(comparison);
     const bool is_tie = pair->means == CS_MEANS_UNCLEAR || pair->means == CS_MEANS_HARDLY;
     const struct cs_close_call *close = &summary->close;
-    const char *difference = say_difference(words, pair);
+    const char *difference = say_difference(words, pair, !close->has_third && only == pair->rival);
     const bool is_significant = cs_is_significant(pair->means);
     const bool has_other_headline = close->has_third || only != SIZE_MAX;
     const char *sentences[] = {

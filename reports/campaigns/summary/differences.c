@@ -53,9 +53,8 @@ static const char *say_value(const struct cs_document *words, const char *value,
                              const char *provenance)
 {
     const char *said = cs_say_parameter(words, value);
-    return cs_sizing_is_assumed(provenance)
-               ? CS_SAID(words, CS_T_FRONT_VALUE_ASSUMED, {"value", said})
-               : said;
+    return cs_sizing_is_assumed(provenance) ? CS_SAID(words, CS_T_VALUE_ASSUMED, {"value", said})
+                                            : said;
 }
 
 /* Adds how often a kind of failure happens or how long its repair takes, if that differs. */
@@ -166,7 +165,7 @@ void cs_find_facts(const struct cs_document *words, struct cs_comparison_summary
     }
     qsort(facts, count, sizeof *facts, by_weight);
     const struct cs_fact_row nodes = {
-        cs_doc_fixed(words, CS_T_FRONT_NODES),
+        cs_doc_fixed(words, CS_T_NODES),
         {say_nodes(words, pair->designs[0]), say_nodes(words, pair->designs[1])}};
     size_t shown = count > MOST_FACTS + 1 ? MOST_FACTS - 1 : count;
     summary->facts = CS_NEW_ARRAY(words->arena, struct cs_fact_row, shown + 1 + MOST_FACTS);

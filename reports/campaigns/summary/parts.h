@@ -38,7 +38,7 @@ void cs_short_list_add(const struct cs_document *words, struct cs_short_list *li
                        const char *item);
 const char *cs_short_list_text(const struct cs_document *words, const struct cs_short_list *list);
 
-/* "a", "a and b", "a, b and c" with `last` CS_T_ASSESS_AND; NULL without items. */
+/* "a", "a and b", "a, b and c" with `last` CS_T_AND_LAST; NULL without items. */
 const char *cs_say_series(const struct cs_document *words, const char *const *items, size_t count,
                           enum cs_fixed_text last);
 

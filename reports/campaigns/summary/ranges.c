@@ -52,7 +52,7 @@ const char *cs_say_range(const struct cs_document *words, double low, double hig
         strpbrk(from + number, "0123456789") == NULL) {
         from = cs_arena_text(words->arena, from, number); /* they share their only unit */
     }
-    return CS_SAID(words, CS_T_FRONT_FROM_TO, {"low", from}, {"high", to});
+    return CS_SAID(words, CS_T_LOW_TO_HIGH, {"low", from}, {"high", to});
 }
 
 const char *cs_say_plausible(const struct cs_document *words,

@@ -141,7 +141,7 @@ static const char *name_row(const struct cs_document *words, const struct cs_ser
         return row->name;
     }
     if (!is_of_a_server(row)) {
-        return CS_SAID(words, CS_T_FRONT_AND_MORE, {"names", row->name},
+        return CS_SAID(words, CS_T_NAMES_AND_MORE, {"names", row->name},
                        {"count", cs_say_whole(words->arena, row->count - named)});
     }
     return cs_say_one_of(
@@ -203,7 +203,7 @@ static const char *say_up_to(const struct cs_document *words,
                              const struct cs_sizing_service *service)
 {
     const char *span = cs_service_downtime(words, service);
-    return service->seen > 0 ? CS_SAID(words, CS_T_SIZE_FIRST_UP_TO, {"span", span}) : span;
+    return service->seen > 0 ? CS_SAID(words, CS_T_UP_TO, {"span", span}) : span;
 }
 
 /* "3 missed", behind what is counted already; nothing for none. */
@@ -247,7 +247,7 @@ static void count_differences(const struct cs_document *words, const struct cs_s
     size_t alike = of[CS_MEANS_UNCLEAR] + of[CS_MEANS_HARDLY];
     if (cs_is_significant(most->means) && of[most->means] == rest->count) {
         rest->means = most->means;
-        rest->difference = CS_SAID(words, CS_T_SIZE_FIRST_UP_TO, {"span", most->difference});
+        rest->difference = CS_SAID(words, CS_T_UP_TO, {"span", most->difference});
     } else if (alike == rest->count) {
         rest->means = CS_MEANS_UNCLEAR;
         enum cs_fixed_text text = of[CS_MEANS_UNCLEAR] == 0 ? CS_T_FRONT_NEGLIGIBLE

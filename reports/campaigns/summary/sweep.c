@@ -261,7 +261,7 @@ static struct cs_step_row describe(const struct cs_document *words,
                (at != sweep->best && row.means == CS_MEANS_UNKNOWN)) {
         row.difference = "?";
     } else if (cs_sweep_is_as_good(sweep, at)) {
-        row.difference = cs_doc_fixed(words, CS_T_SIZE_FIRST_NO_DIFFERENCE);
+        row.difference = cs_doc_fixed(words, CS_T_NONE);
     } else {
         row.difference = cs_service_difference(words, services, row.means);
     }

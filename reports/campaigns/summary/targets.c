@@ -34,7 +34,7 @@ static int gravity_of(const struct cs_target_row *row)
     int gravity = 0;
     for (int side = 0; side < 2; side++) {
         if (row->standings[side] == CS_STANDING_MISSED) {
-            gravity |= cs_is_missed_by_overlaps(row->services[side], row->kind) ? 1 : 3;
+            gravity |= row->is_by_overlaps[side] ? 1 : 3;
         }
     }
     return gravity;
@@ -62,6 +62,8 @@ static void add_row(const struct cs_document *words, const struct cs_sizing *con
     for (int side = 0; side < 2; side++) {
         row.services[side] = cs_sizing_find(designs[side], subject);
         row.standings[side] = cs_target_standing(row.services[side], kind);
+        row.is_by_overlaps[side] = row.standings[side] == CS_STANDING_MISSED &&
+                                   cs_is_missed_by_overlaps(row.services[side], kind);
     }
     if (worst_of(&row) == CS_STANDING_NONE) {
         return;
@@ -196,10 +198,10 @@ static enum cs_fixed_text verdict_in(const struct cs_sizing_step *step,
                                      const struct cs_target_row *row)
 {
     static const enum cs_fixed_text texts[] = {[CS_STANDING_NONE] = CS_T_FRONT_NO_TARGET,
-                                               [CS_STANDING_MET] = CS_T_FRONT_IS_MET,
+                                               [CS_STANDING_MET] = CS_T_MET,
                                                [CS_STANDING_MET_UNCERTAIN] = CS_T_FRONT_IS_MET_IF,
-                                               [CS_STANDING_UNDECIDED] = CS_T_FRONT_IS_OPEN,
-                                               [CS_STANDING_MISSED] = CS_T_ASSESS_MISSED};
+                                               [CS_STANDING_UNDECIDED] = CS_T_TARGET_OPEN,
+                                               [CS_STANDING_MISSED] = CS_T_MISSED};
     const struct cs_sizing_service *service = service_in(step, row);
     return service != NULL && cs_is_missed_by_overlaps(service, row->kind)
                ? CS_T_FRONT_IS_OVERLAP
@@ -224,7 +226,7 @@ static const char *say_values(const struct cs_document *words, const struct cs_s
         cs_short_list_add(words, &list,
                           it == first
                               ? last
-                              : CS_SAID(words, it == first + 1 ? CS_T_ASSESS_AND : CS_T_SIZE_VALUES,
+                              : CS_SAID(words, it == first + 1 ? CS_T_AND_LAST : CS_T_FIRST_TO_LAST,
                                         {"first", first->values[0]}, {"last", last}));
     }
     return cs_short_list_text(words, &list);
@@ -242,9 +244,9 @@ static double distance_in(const struct cs_sizing_step *step, const struct cs_tar
 static void judge_values(const struct cs_document *words, const struct cs_sizing_sweep *sweep,
                          struct cs_target_row *row)
 {
-    static const enum cs_fixed_text verdicts[] = {CS_T_FRONT_IS_MET,     CS_T_FRONT_IS_MET_IF,
-                                                  CS_T_FRONT_IS_OVERLAP, CS_T_FRONT_IS_OPEN,
-                                                  CS_T_ASSESS_MISSED,    CS_T_FRONT_NO_TARGET};
+    static const enum cs_fixed_text verdicts[] = {
+        CS_T_MET,         CS_T_FRONT_IS_MET_IF, CS_T_FRONT_IS_OVERLAP,
+        CS_T_TARGET_OPEN, CS_T_MISSED,          CS_T_FRONT_NO_TARGET};
     const struct cs_sizing_step *best = sweep->steps;
     bool is_alike = true;
     for (const struct cs_sizing_step *it = best; it < sweep->steps + sweep->n_steps; it++) {
@@ -253,13 +255,13 @@ static void judge_values(const struct cs_document *words, const struct cs_sizing
     }
     const struct cs_sizing_service *service = service_in(best, row);
     row->standings[0] = cs_target_standing(service, row->kind);
+    row->is_by_overlaps[0] = verdict_in(best, row) == CS_T_FRONT_IS_OVERLAP;
     if (is_alike) {
-        row->results[0] = CS_SAID(words,
-                                  verdict_in(best, row) == CS_T_ASSESS_MISSED ? CS_T_SIZE_EVEN_WITH
-                                                                              : CS_T_SIZE_WITH_EACH,
-                                  {"result", cs_say_standing(words, service, row->kind)},
-                                  {"verdict", cs_doc_fixed(words, verdict_in(best, row))},
-                                  {"value", cs_sweep_value(words, sweep, best)});
+        row->results[0] = CS_SAID(
+            words, verdict_in(best, row) == CS_T_MISSED ? CS_T_SIZE_EVEN_WITH : CS_T_SIZE_WITH_EACH,
+            {"result", cs_say_standing(words, service, row->kind)},
+            {"verdict", cs_doc_fixed(words, verdict_in(best, row))},
+            {"value", cs_sweep_value(words, sweep, best)});
         return;
     }
     row->results[0] = NULL;

@@ -104,7 +104,7 @@ const char *cs_short_list_text(const struct cs_document *words, const struct cs_
 {
     return list->count <= NAMED
                ? list->text
-               : CS_SAID(words, CS_T_FRONT_AND_MORE, {"names", list->text},
+               : CS_SAID(words, CS_T_NAMES_AND_MORE, {"names", list->text},
                          {"count", cs_say_whole(words->arena, list->count - NAMED)});
 }
 

@@ -169,6 +169,6 @@ const char *cs_pair_title(const struct cs_story *story)
 
 const char *cs_pair_service_name(const struct cs_story *story, const char *id)
 {
-    return cs_is_part(id, CS_PT_INSTANCE) ? story->language->texts[CS_T_BRIEF_SQL]
+    return cs_is_part(id, CS_PT_INSTANCE) ? story->language->texts[CS_T_SQL_SERVER]
                                           : cs_story_name(cs_whole_of(story, id));
 }

@@ -19,7 +19,7 @@ const char *cs_story_program(const struct cs_story *story, const char *resource)
     }
     return program == NULL                        ? NULL
            : !cs_is_part(program, CS_PT_INSTANCE) ? cs_story_name(program)
-           : instances == 1                       ? story->language->texts[CS_T_BRIEF_SQL]
+           : instances == 1                       ? story->language->texts[CS_T_SQL_SERVER]
                                                   : NULL;
 }
 

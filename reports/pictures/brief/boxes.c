@@ -288,7 +288,7 @@ static void add_systems(struct column *column, const struct cs_brief_marks *mark
         add_mark(column, mark);
     }
     if (count == 0) {
-        add_text(column, "b-ink", &names, marks->story->language->texts[CS_T_BRIEF_DISKS], NULL);
+        add_text(column, "b-ink", &names, marks->story->language->texts[CS_T_DISKS], NULL);
     }
 }
 

@@ -143,7 +143,7 @@ static void find_parts(const struct cs_brief_marks *marks, struct cs_brief_machi
                                              : NULL;
             bool instance = told != NULL && cs_brief_is(told, "instance");
             if (told != NULL && instance == (pass == 0)) {
-                const char *name = instance ? story->language->texts[CS_T_BRIEF_SQL]
+                const char *name = instance ? story->language->texts[CS_T_SQL_SERVER]
                                             : cs_story_name(told->container);
                 const struct cs_brief_role part = {
                     name, name, CS_BRIEF_STAYS,
@@ -259,7 +259,7 @@ static void add_purpose(const struct cs_brief_marks *marks, struct cs_brief_mach
         if (server->mark == NULL && type != NULL) {
             server->mark = cs_brief_mark_of(marks, runs->container);
         }
-        server->purpose = type == NULL ? story->language->texts[CS_T_BRIEF_SQL] : type;
+        server->purpose = type == NULL ? story->language->texts[CS_T_SQL_SERVER] : type;
         for (size_t i = 0; i < CS_LEN(purposes); i++) {
             if (type != NULL && strcmp(purposes[i].type, type) == 0) {
                 server->purpose = story->language->texts[purposes[i].text];
@@ -425,7 +425,7 @@ struct cs_brief_machines cs_brief_servers(const struct cs_brief_marks *marks,
         bool only_clients = server.has_clients && server.purpose == NULL;
         bool matters = server.change != NULL ||
                        (server.mark != NULL && (server.mark->failed || server.is_recorder));
-        bool has_sql = server.purpose == story->language->texts[CS_T_BRIEF_SQL];
+        bool has_sql = server.purpose == story->language->texts[CS_T_SQL_SERVER];
         is_all_recorded = is_all_recorded && !(matters && server.is_recorder);
         server.rank = matters                               ? 0
                       : server.told->is_resource || has_sql ? 1

@@ -583,7 +583,7 @@ static void note_routes(struct diagram *diagram)
                                      {"names", cs_few_names_text(story, &names, ", ")});
         add_note(diagram, !is_new ? text
                                   : CS_FILLED(story->arena, diagram->language, CS_T_BRIEF_PART_IS,
-                                              {"name", diagram->language->texts[CS_T_DIAGRAM_NEW]},
+                                              {"name", diagram->language->texts[CS_T_NEW]},
                                               {"state", text}));
     }
 }
@@ -635,7 +635,7 @@ static void note_new_parts(struct diagram *diagram, bool has_places)
     }
     if (names.length > 0) {
         add_note(diagram, CS_FILLED(story->arena, diagram->language, CS_T_BRIEF_PART_IS,
-                                    {"name", diagram->language->texts[CS_T_DIAGRAM_NEW]},
+                                    {"name", diagram->language->texts[CS_T_NEW]},
                                     {"state", cs_text_keep(story->arena, &names)}));
     }
 }

@@ -91,7 +91,7 @@ const char *cs_brief_change_of(const struct cs_brief_marks *marks, const char *s
         return NULL;
     }
     if (cs_story_entity(marks->earlier, subject) == NULL) {
-        return cs_brief_is_new(marks, subject) ? story->language->texts[CS_T_DIAGRAM_NEW] : NULL;
+        return cs_brief_is_new(marks, subject) ? story->language->texts[CS_T_NEW] : NULL;
     }
     const char *before = cs_domain_at(marks->earlier, subject, 0);
     if (cs_same_text(before, cs_domain_at(story, subject, 0))) {

@@ -98,7 +98,7 @@ void cs_brief_fill_pair_node(const struct cs_brief_marks *marks, struct cs_brief
         add_box(machine, texts[CS_T_MIRRORED_DATA], CS_BRIEF_STAYS, mark_of_data(marks, data));
     }
     if (has_data && (had || has)) {
-        add_box(machine, texts[CS_T_BRIEF_SQL], place, mark_of_sql(marks));
+        add_box(machine, texts[CS_T_SQL_SERVER], place, mark_of_sql(marks));
     }
     if (had || has) {
         add_box(machine, cs_component_types[CS_C_MANAGEMENT_SERVER].name, place,

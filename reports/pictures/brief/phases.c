@@ -47,11 +47,11 @@ static enum cs_fixed_text manual_text(const struct cs_story *story, const struct
                    (next != NULL && next->kind == CS_KIND_REPAIR && next->cause == root->seq);
     if (phase->is_chosen) {
         return repairs                       ? CS_T_BRIEF_UNTIL_REPAIR
-               : root->kind == CS_KIND_FAULT ? CS_T_BRIEF_WAITING
+               : root->kind == CS_KIND_FAULT ? CS_T_PHASE_WAITING
                                              : CS_T_BRIEF_UNTIL_ACTION;
     }
     return cs_is_verb(root->what, CS_V_CONFIGURE_SERVER) ? CS_T_BRIEF_CONFIGURATOR
-                                                         : CS_T_BRIEF_MANUAL;
+                                                         : CS_T_PHASE_BY_HAND;
 }
 
 static enum cs_fixed_text text_of(const struct cs_story *story, const struct cs_phase *phase)
@@ -60,19 +60,19 @@ static enum cs_fixed_text text_of(const struct cs_story *story, const struct cs_
         const char *name; /* as programs know it */
         enum cs_fixed_text text;
     } texts[] = {
-        {"detection", CS_T_BRIEF_DETECTION},
-        {"regroup", CS_T_BRIEF_DETECTION},
-        {"arbitration", CS_T_BRIEF_DETECTION},
+        {"detection", CS_T_PHASE_DETECTION},
+        {"regroup", CS_T_PHASE_DETECTION},
+        {"arbitration", CS_T_PHASE_DETECTION},
         {"coming online", CS_T_BRIEF_ROLES},
-        {"going offline", CS_T_BRIEF_OFFLINE},
+        {"going offline", CS_T_PHASE_GOING_OFFLINE},
         {"disk online", CS_T_BRIEF_ROLES},
         {"address online", CS_T_BRIEF_ROLES},
         {"name online", CS_T_BRIEF_ROLES},
-        {"SQL start", CS_T_BRIEF_SQL_START},
-        {"analysis", CS_T_BRIEF_RECOVERY},
-        {"redo", CS_T_BRIEF_RECOVERY},
-        {"undo", CS_T_BRIEF_RECOVERY},
-        {"recovery", CS_T_BRIEF_RECOVERY},
+        {"SQL start", CS_T_PHASE_SQL_START},
+        {"analysis", CS_T_PHASE_RECOVERY},
+        {"redo", CS_T_PHASE_RECOVERY},
+        {"undo", CS_T_PHASE_RECOVERY},
+        {"recovery", CS_T_PHASE_RECOVERY},
         {"backup", CS_T_BRIEF_BACKUP},
         {"restore", CS_T_BRIEF_RESTORE},
         {"start", CS_T_BRIEF_START},
@@ -105,7 +105,7 @@ static enum cs_fixed_text text_of(const struct cs_story *story, const struct cs_
         }
     }
     const struct cs_record *wait = cs_story_cause(story, phase->ended_by);
-    return wait != NULL && cs_story_is_retry(wait) ? CS_T_BRIEF_RETRY : CS_T_BRIEF_WAITING;
+    return wait != NULL && cs_story_is_retry(wait) ? CS_T_BRIEF_RETRY : CS_T_PHASE_WAITING;
 }
 
 static const char *name_of(const struct cs_story *story, const struct cs_phase *phase)
@@ -179,7 +179,7 @@ static const char *list_of(const struct cs_story *story, const struct boxes *box
     const char *list = cs_text_keep(story->arena, &text);
     return count <= MOST
                ? list
-               : CS_FILLED(story->arena, story->language, CS_T_BRIEF_AND_MORE, {"list", list},
+               : CS_FILLED(story->arena, story->language, CS_T_LIST_AND_MORE, {"list", list},
                            {"count", cs_arena_printf(story->arena, "%zu", count - MOST)});
 }
 
@@ -206,10 +206,10 @@ static const char *source_text(const struct cs_story *story, enum cs_fixed_text 
     static const struct {
         enum cs_fixed_text source, text;
     } texts[] = {{CS_T_FIRST_ASSUMED, CS_T_BRIEF_ASSUMED},
-                 {CS_T_FIRST_ASSUMED, CS_T_BRIEF_ASSUMED_SHORT},
+                 {CS_T_FIRST_ASSUMED, CS_T_ASSUMED_LABEL},
                  {CS_T_FIRST_DOCUMENTED, CS_T_BRIEF_DOCUMENTED},
                  {CS_T_FIRST_CONFIGURED, CS_T_BRIEF_CONFIGURED},
-                 {CS_T_FIRST_MEASURED, CS_T_BRIEF_MEASURED},
+                 {CS_T_FIRST_MEASURED, CS_T_MEASURED},
                  {CS_T_FIRST_CHOSEN, CS_T_BRIEF_CHOSEN}};
     for (size_t i = 0; assumed >= CS_SECOND && i < CS_LEN(mixed); i++) {
         const char *text = story->language->texts[mixed[i].text];

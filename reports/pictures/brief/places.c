@@ -261,8 +261,7 @@ static const char *parts_of(const struct finder *finder, const char *system)
                                  : CS_FILLED(story->arena, story->language, CS_T_DIAGRAM_DISKS,
                                              {"count", cs_count_text(story, disks.count)},
                                              {"names", cs_few_names_text(story, &disks, ", ")}),
-                "; ",
-                controllers == 0 ? NULL : counted(finder, CS_T_DIAGRAM_CONTROLLERS, controllers));
+                "; ", controllers == 0 ? NULL : counted(finder, CS_T_N_CONTROLLERS, controllers));
 }
 
 /* A storage system, or one array of a mirror, which has all of the system's disks. */
@@ -291,7 +290,7 @@ static void add_disks(struct finder *finder)
     const char *disks = parts_of(finder, cluster);
     if (disks != NULL) {
         const struct cs_brief_item item = {.sort = CS_BRIEF_STORAGE,
-                                           .name = text_of(finder, CS_T_BRIEF_DISKS),
+                                           .name = text_of(finder, CS_T_DISKS),
                                            .what = disks,
                                            .mark = mark_of_storage(finder, NULL, cluster)};
         (void)add(finder, NULL, item, NULL);

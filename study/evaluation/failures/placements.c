@@ -84,7 +84,7 @@ static void add_swapped_pair(struct cs_placements *all, size_t times)
             as_value(all->arena, design->computers[design->pair.computers[n]].name));
     }
     const char *where = CS_FILLED(
-        all->arena, cs_languages[0], CS_T_FINDING_ON_NODE,
+        all->arena, cs_languages[0], CS_T_ON_MACHINE,
         {"name", design->computers[design->pair.computers[CS_SECONDARY]].name});
     const struct cs_placement placement = {
         .is_pair_swapped = true,
@@ -139,9 +139,9 @@ static const char *where_is(const struct cs_placements *all, int node)
         bool shares = n != node && cs_domain_within(design, cs_machine_domain(design, n), domain);
         domain = shares ? CS_NONE : domain;
     }
-    return domain == CS_NONE ? CS_FILLED(all->arena, cs_languages[0], CS_T_FINDING_ON_NODE,
+    return domain == CS_NONE ? CS_FILLED(all->arena, cs_languages[0], CS_T_ON_MACHINE,
                                          {"name", design->nodes[node].name})
-                             : CS_FILLED(all->arena, cs_languages[0], CS_T_FINDING_IN_DOMAIN,
+                             : CS_FILLED(all->arena, cs_languages[0], CS_T_IN_NAME,
                                          {"name", design->infrastructure.domains[domain].name});
 }
 

@@ -191,7 +191,7 @@ static const char *heat_map_group(struct cs_arena *arena, const struct cs_design
     static const struct {
         enum cs_part_id type;
         enum cs_fixed_text text;
-    } kinds[] = {{CS_PT_DATABASE, CS_T_FINDING_DATABASES},
+    } kinds[] = {{CS_PT_DATABASE, CS_T_DATABASES_TITLE},
                  {CS_PT_CONTROLLER, CS_T_FINDING_CONTROLLER},
                  {CS_PT_DISK, CS_T_FINDING_DISK},
                  {CS_PT_NETWORK, CS_T_FINDING_NETWORK},

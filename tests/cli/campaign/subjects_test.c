@@ -181,7 +181,7 @@ Test(subjects, a_choice_that_plausible_rates_reverse_is_too_close_to_call)
 /* What B saves at the longer end of the MTBF, against what it saves when that MTBF is entered. */
 #define AS_ENTERED(change, rate)                                                                   \
     "said=$(@ compare d.json --with '" change "' --years 200 --width 999 | "                       \
-    "sed -n 's/^Find out the repair time .* B has \\([0-9]*\\) min.* less downtime .*/\\1/p'); "          \
+    "sed -n 's/^Find out the repair time .* B has \\([0-9]*\\) min.* less downtime .*/\\1/p'); "   \
     "found=$(@ compare d.json --with '" change "' --set Failures." rate " --years 600 | "          \
     "sed -n '1s/.* saves \\([0-9]*\\) min.*/\\1/p'); echo $said $found; "                          \
     "[ $((said - found)) -le 1 ] && [ $((found - said)) -le 1 ] && [ $said -gt 2 ] && echo same"
