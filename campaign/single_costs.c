@@ -45,13 +45,6 @@ bool cs_has_chance(const struct cs_hazard *hazard)
     return false;
 }
 
-static int by_time(const void *left, const void *right)
-{
-    cs_time a = *(const cs_time *)left;
-    cs_time b = *(const cs_time *)right;
-    return (a > b) - (a < b);
-}
-
 /* The means of equal shares of a sorted sample, scaled so that they have the true mean. */
 void cs_repair_times(const struct cs_design *design, const struct cs_hazard *hazard, cs_time *times,
                      size_t count)
@@ -67,7 +60,7 @@ void cs_repair_times(const struct cs_design *design, const struct cs_hazard *haz
         drawn[i] = cs_dist_sample(&hazard->repair.dist, &stream);
         sum += (double)drawn[i];
     }
-    qsort(drawn, share * count, sizeof *drawn, by_time);
+    qsort(drawn, share * count, sizeof *drawn, cs_compare_times);
     for (size_t k = 0; k < count; k++) {
         double part = 1.0 / (double)count;
         for (size_t i = 0; i < share; i++) {

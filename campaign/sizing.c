@@ -1,5 +1,6 @@
 #include "campaign/sizing.h"
 #include "sim/base/caseless.h"
+#include "sim/base/real.h"
 
 #include <string.h>
 
@@ -61,6 +62,16 @@ enum cs_sizing_means cs_sizing_means_of(const struct cs_sizing_comparison *compa
         }
     }
     return cs_sizing_weigh(&difference->less_us[design], downtime);
+}
+
+struct cs_estimate cs_unpaired_difference(struct cs_estimate before, struct cs_estimate after)
+{
+    double more = after.value - before.value;
+    double below[2] = {after.value - after.low, before.high - before.value};
+    double above[2] = {after.high - after.value, before.value - before.low};
+    return (struct cs_estimate){more, more - cs_sqrt(below[0] * below[0] + below[1] * below[1]),
+                                more + cs_sqrt(above[0] * above[0] + above[1] * above[1]),
+                                before.known && after.known};
 }
 
 enum cs_sizing_means cs_sizing_means_of_step(const struct cs_sizing_sweep *sweep, size_t step)

@@ -417,6 +417,9 @@ struct cs_sizing_sweep {
     size_t best; /* the step that is out for least; n_steps: nothing is known of any */
 };
 
+/* `after` less `before`, as if they were independent: the interval is wider than it need be. */
+struct cs_estimate cs_unpaired_difference(struct cs_estimate before, struct cs_estimate after);
+
 /* What the difference of a step to the best one means: "less" never does. */
 enum cs_sizing_means cs_sizing_means_of_step(const struct cs_sizing_sweep *sweep, size_t step);
 

@@ -524,6 +524,7 @@ static bool compare(void *context, size_t job, const void *result)
                                changed.bench.scenario.design->infrastructure.mirror.present
                            ? say_cost(tests, &changed)
                            : NULL;
+    effects->is_harmless = effects->count == 0 && !stops && cost == NULL;
     if (cost != NULL) {
         effects->text = effects->count == 0
                             ? cost

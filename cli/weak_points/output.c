@@ -114,10 +114,9 @@ static bool find_worst_effects(const struct cs_weak_output *output,
 /* Adds the operator's steps, and recommendations for the rows that are shown. False when the user
  * interrupted it. */
 static bool advise(const struct cs_weak_output *output, const struct cs_analysis *analysis,
-                   const struct cs_weak_report *report)
+                   const struct cs_weak_report *report, struct cs_weak_points *points)
 {
     const struct cs_args *args = output->args;
-    const struct cs_weak_points *points = report->points;
     struct cs_weak_points shown = *points;
     bool is_json = cs_args_has(args, "json"), is_quiet = cs_args_has(args, "quiet");
     if (output->row > 0 ? output->row > points->n_findings
@@ -135,9 +134,10 @@ static bool advise(const struct cs_weak_output *output, const struct cs_analysis
     if (output->row > 0 && (is_json || is_quiet)) {
         return true; /* only the run is printed */
     }
-    return cs_advise_weak_points(args->arena, analysis->source, analysis->search, &shown,
-                                 &analysis->workers) &&
-           find_worst_effects(output, analysis, report);
+    const bool whole = cs_advise_weak_points(args->arena, analysis->source, analysis->search,
+                                             &shown, &analysis->workers);
+    points->backups = shown.backups;
+    return whole && find_worst_effects(output, analysis, report);
 }
 
 static int verdict(const struct cs_args *args, const struct cs_weak_points *points)
@@ -223,7 +223,7 @@ int cs_weak_output_write(const struct cs_weak_output *output, const struct cs_an
         .n_errors = analysis->n_errors,
         .first_error = analysis->first_error};
     if (status == CS_EXIT_HELD &&
-        (cs_workers_were_interrupted() || !advise(output, analysis, &report))) {
+        (cs_workers_were_interrupted() || !advise(output, analysis, &report, points))) {
         cs_say("interrupted: the findings are complete, but they have no recommendations");
         status = CS_EXIT_INTERRUPTED;
     }

@@ -267,13 +267,6 @@ static void read_instance(struct measuring *m, const struct cs_log_line *line)
 
 /* ---- The results ---- */
 
-static int compare_times(const void *one, const void *other)
-{
-    cs_time a = *(const cs_time *)one;
-    cs_time b = *(const cs_time *)other;
-    return (a > b) - (a < b);
-}
-
 static int compare_results(const void *one, const void *other)
 {
     const struct cs_measured_duration *a = one;
@@ -324,7 +317,7 @@ static struct cs_measured_duration result_of(struct cs_arena *arena, const struc
     struct cs_measured_duration result = series->result;
     size_t count = series->all.count;
     cs_time *all = CS_COPY_ARRAY(arena, series->all.list, count);
-    qsort(all, count, sizeof *all, compare_times);
+    qsort(all, count, sizeof *all, cs_compare_times);
     result.all = all;
     result.count = count;
     result.shortest = all[0];

@@ -49,18 +49,18 @@ static const char *say_risks(const struct cs_document *words,
     return cs_join(words, text, " ", cs_say_way_chances(words, way, assessment->n_goals));
 }
 
-static const char *say_present(const struct cs_document *words,
-                               const struct cs_assessment *assessment)
-{
-    return cs_doc_fixed(words,
-                        assessment->n_steps > 0 ? CS_T_WAYS_OTHER_PRESENT : CS_T_AS_DESIGNED);
-}
-
-static void add_total(const struct cs_assessment_layout *layout, const char *title,
-                      const struct cs_way *way)
+/* Both architectures are priced with the least edition, so neither is called the user's design. */
+static void add_total(const struct cs_assessment_layout *layout, const struct cs_way *way,
+                      size_t changes)
 {
     struct cs_document *document = layout->document;
-    cs_tell_cell(document, title);
+    const char *title = cs_doc_fixed(document, way->type->title);
+    title = way->is_present ? CS_SAID(document, CS_T_WAYS_PRESENT, {"name", title}) : title;
+    cs_tell_cell(document,
+                 changes == 0
+                     ? title
+                     : CS_SAID(document, CS_T_TASKS_WITH, {"text", title},
+                               {"list", cs_say_counted(document, changes, CS_T_ASSESS_CHANGES)}));
     cs_tell_cell(document, way->edition);
     cs_tell_cell(document, cs_say_price(document, &way->price));
     cs_tell_cell(document, cs_say_met(layout->summary, way->standings));
@@ -75,20 +75,15 @@ void cs_assessment_add_totals(const struct cs_assessment_layout *layout)
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, other->is_installed ? CS_T_WAYS_FROM_PRESENT : CS_T_WAYS_BUILT_NEW),
          CS_ALIGN_START, 3},
-        {cs_doc_fixed(document, CS_T_SQL_SERVER), CS_ALIGN_START, 0},
+        {cs_doc_fixed(document, other->is_installed ? CS_T_SQL_SERVER : CS_T_WAYS_LEAST_EDITION),
+         CS_ALIGN_START, 0},
         {cs_doc_fixed(document, CS_T_ASSESS_COST), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_WAYS_ROW_TARGETS), CS_ALIGN_END, 0}};
     const char *title = cs_doc_fixed(document, way->type->title);
     const char *risks = say_risks(document, assessment);
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
-    add_total(layout, say_present(document, assessment), &other->present);
-    add_total(
-        layout,
-        way->n_improvements == 0
-            ? title
-            : CS_SAID(document, CS_T_TASKS_WITH, {"text", title},
-                      {"list", cs_say_counted(document, way->n_improvements, CS_T_ASSESS_CHANGES)}),
-        way);
+    add_total(layout, &other->present, assessment->n_steps);
+    add_total(layout, way, way->n_improvements);
     cs_tell_optional(document, CS_INK_PLAIN,
                      risks == NULL ? NULL : cs_join(document, title, ": ", risks));
 }
@@ -104,7 +99,9 @@ void cs_assessment_add_architecture(const struct cs_assessment_layout *layout)
     const struct cs_combination *present = assessment->after.combination;
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, 1},
-        {say_present(document, assessment), CS_ALIGN_START, 1},
+        {cs_doc_fixed(document,
+                      assessment->n_steps > 0 ? CS_T_WAYS_OTHER_PRESENT : CS_T_AS_DESIGNED),
+         CS_ALIGN_START, 1},
         {cs_doc_fixed(document, way->type->title), CS_ALIGN_START, 1}};
     cs_doc_section(document, "architecture", CS_T_WAYS_OTHER);
     cs_doc_text(document, CS_INK_PLAIN, cs_say_way_description(document, way));

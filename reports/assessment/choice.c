@@ -195,14 +195,28 @@ static void select_alternatives(struct cs_assessment_summary *summary)
     add_alternative(summary, assessment->unlimited.combination);
 }
 
+bool cs_is_short_of_money(const struct cs_assessment *assessment)
+{
+    const struct cs_combination *unlimited = assessment->unlimited.combination;
+    return unlimited != NULL &&
+           (unlimited->price.cents > assessment->budget->cents || assessment->budget->cents == 0);
+}
+
 static const char *say_budget(const struct cs_assessment_summary *summary)
 {
     const struct cs_document *words = summary->words;
-    const char *amount = cs_say_amount(words, summary->assessment->budget);
-    return summary->assessment->unlimited.combination == NULL
-               ? CS_SAID(words, CS_T_ASSESS_BUDGET_ENOUGH, {"budget", amount})
-               : cs_join(words, CS_SAID(words, CS_T_ASSESS_BUDGET_BEST, {"budget", amount}), " ",
-                         say_unpriced(summary, CS_T_ASSESS_BUDGET_UNPRICED));
+    const struct cs_assessment *assessment = summary->assessment;
+    const char *amount = cs_say_amount(words, assessment->budget);
+    if (assessment->unlimited.combination == NULL) {
+        return assessment->after.combination->price.purchases == 0
+                   ? NULL
+                   : CS_SAID(words, CS_T_ASSESS_BUDGET_ENOUGH, {"budget", amount});
+    }
+    return cs_join(words,
+                   cs_is_short_of_money(assessment)
+                       ? CS_SAID(words, CS_T_ASSESS_BUDGET_BEST, {"budget", amount})
+                       : NULL,
+                   " ", say_unpriced(summary, CS_T_ASSESS_BUDGET_UNPRICED));
 }
 
 void cs_select_choice(struct cs_assessment_summary *summary)

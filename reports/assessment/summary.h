@@ -195,6 +195,9 @@ bool cs_stays_the_same(const struct cs_assessment *assessment, size_t subject);
 const char *cs_say_met(const struct cs_assessment_summary *summary,
                        const struct cs_goal_standing *standings);
 
+/* Whether the budget limits the answer, and not only a missing price (choice.c). */
+bool cs_is_short_of_money(const struct cs_assessment *assessment);
+
 /* ---- Each sets its members of the summary, and needs the goals ---- */
 
 void cs_select_steps(struct cs_assessment_summary *summary);    /* steps.c */

@@ -12,11 +12,13 @@ static const char *say(const struct cs_assessment_summary *summary, enum cs_fixe
     const char *exception = cs_say_exception(words, row, CS_AFTER);
     const bool has_better = assessment->architecture != NULL &&
                             assessment->architecture->reason == CS_OTHER_MEETS_MORE;
-    const char *beyond = assessment->unlimited.combination != NULL
+    const char *beyond = !has_better && cs_is_short_of_money(assessment)
                              ? CS_SAID(words, CS_T_ASSESS_OUT_OF_BUDGET,
                                        {"budget", cs_say_amount(words, assessment->budget)})
                              : cs_doc_fixed(words, has_better ? CS_T_WAYS_OUT_OF_REACH
-                                                              : CS_T_ASSESS_OUT_OF_REACH);
+                                                   : assessment->unlimited.combination != NULL
+                                                       ? CS_T_ASSESS_OUT_OF_PRICED
+                                                       : CS_T_ASSESS_OUT_OF_REACH);
     return cs_doc_sentence(
         words,
         CS_SAID(words, text, {"name", row->in_text}, {"target", cs_say_goal(words, row->goal)},

@@ -48,7 +48,7 @@ static void add_list(struct cs_document *document, const struct cs_weak_list *li
     const char *extent = list->count == 0 ? list->extent
                          : most == list->count
                              ? cs_doc_number(document, most)
-                             : CS_SAID(document, CS_T_WEAK_LARGEST,
+                             : CS_SAID(document, CS_T_WEAK_SOME_OF,
                                        {"count", cs_doc_number(document, most)},
                                        {"all", cs_doc_number(document, list->count)});
     cs_doc_add(document,
@@ -102,9 +102,6 @@ void cs_assessment_add_weak_points(const struct cs_assessment_layout *layout)
         if (cs_assessment_sides(layout) > 1) {
             add_list(document, &summarize(layout, CS_AFTER)->lists[CS_WEAK_SINGLE],
                      cs_doc_fixed(document, CS_T_ASSESS_WEAK_REMAIN), MOST_REMAINING);
-        }
-        if (!document->cover->is_full && !layout->is_terminal) {
-            cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_WEAK_IN_FULL));
         }
     }
     cs_doc_text(

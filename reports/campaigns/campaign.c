@@ -113,7 +113,7 @@ const struct cs_sizing_process *cs_same_failure_in(const struct cs_sizing *sizin
 const char *cs_say_input(const struct cs_document *document, const char *title, const char *name,
                          bool of_repair)
 {
-    static const enum cs_fixed_text texts[2][2] = {{CS_T_FRONT_OWN_OFTEN, CS_T_FRONT_OWN_LONG},
+    static const enum cs_fixed_text texts[2][2] = {{CS_T_FRONT_OWN_OFTEN, CS_T_SIZE_HOW_LONG},
                                                    {CS_T_FRONT_BETWEEN, CS_T_FRONT_REPAIR_AFTER}};
     struct cs_arena *arena = document->arena;
     const char *part = strstr(title, " (");

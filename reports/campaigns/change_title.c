@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "reports/campaigns/numbers.h"
+#include "sim/base/caseless.h"
 
 enum { LONGEST_VALUE = 48 }; /* bytes; a longer value is no name */
 
@@ -45,6 +46,20 @@ static const char *say_path(struct cs_arena *arena, const char *path)
             cs_text_puts(&out, " ");
         }
         inside = *path == '[' || (inside && *path != ']');
+    }
+    return cs_text_keep(arena, &out);
+}
+
+const char *cs_say_failure_kind(struct cs_arena *arena, const char *name)
+{
+    struct cs_text out = {0};
+    for (const char *at = name; *at != '\0'; at++) {
+        const char small = cs_ascii_lower(*at);
+        if (small < 'a' || small > 'z' || (small != *at && cs_ascii_lower(at[1]) != at[1])) {
+            cs_text_free(&out);
+            return name;
+        }
+        cs_text_printf(&out, "%s%c", small != *at && at > name ? " " : "", small);
     }
     return cs_text_keep(arena, &out);
 }
@@ -108,7 +123,7 @@ static const char *say_change(struct cs_arena *arena, const char *change)
         const char *mean = cs_say_mean(arena, language, value);
         value = mean == NULL ? value : mean;
         name = CS_FILLED(arena, language, often ? CS_T_SIZE_HOW_OFTEN : CS_T_SIZE_HOW_LONG,
-                         {"name", name});
+                         {"name", cs_say_failure_kind(arena, name)});
     }
     return CS_FILLED(arena, language,
                      strlen(value) > LONGEST_VALUE ? CS_T_SIZE_CHANGE_OTHER

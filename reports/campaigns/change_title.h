@@ -8,4 +8,8 @@
  * `before` is the title of the changes before it; NULL: there are none. The text is the arena's. */
 const char *cs_change_title(struct cs_arena *arena, const char *before, const char *change);
 
+/* "ServerHardware" is "server hardware". A name with spaces, digits or an acronym stays as it is.
+ */
+const char *cs_say_failure_kind(struct cs_arena *arena, const char *name);
+
 #endif

@@ -156,7 +156,8 @@ static const char *say_kind(const struct cs_document *words, const struct kinds 
     const char *designs = kind->n_designs < n_designs ? kind->designs : NULL;
     bool needs_parts = false;
     for (const struct kind *it = kinds->list; it < kinds->list + kinds->count; it++) {
-        needs_parts |= it != kind && kind->n_parts > 0 && it->last_design == kind->last_design &&
+        const bool meets = it->last_design == kind->last_design || it->n_designs == n_designs;
+        needs_parts |= it != kind && kind->n_parts > 0 && meets &&
                        cs_same_text(it->first->family, kind->first->family);
     }
     const char *detail = cs_join(

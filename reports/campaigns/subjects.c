@@ -127,6 +127,8 @@ static const struct cs_sizing *pool_design(struct cs_arena *arena,
     return view;
 }
 
+#define LEAD_MARGIN 1.1 /* of about equal differences, the first service leads */
+
 /* The largest significant difference of any design to the first one; 0: there is none. */
 static double change_of(const struct cs_sizing_comparison *comparison,
                         const struct cs_sizing_difference *difference)
@@ -144,7 +146,6 @@ static double change_of(const struct cs_sizing_comparison *comparison,
  * headline, which the verdicts then say. */
 static const char *find_lead(const struct cs_sizing_comparison *comparison)
 {
-    const double margin = 1.1; /* of about equal differences, the first service leads */
     const char *lead = NULL;
     double largest = 0;
     for (size_t d = 1; d < comparison->n_designs; d++) {
@@ -160,7 +161,7 @@ static const char *find_lead(const struct cs_sizing_comparison *comparison)
             const struct cs_sizing *design = comparison->designs[d];
             matters = matters || cs_is_subject(design, cs_sizing_find(design, difference->subject));
         }
-        if (matters && change_of(comparison, difference) > margin * largest) {
+        if (matters && change_of(comparison, difference) > LEAD_MARGIN * largest) {
             largest = change_of(comparison, difference);
             lead = difference->subject;
         }
@@ -198,6 +199,45 @@ cs_comparison_by_subject(struct cs_arena *arena, const struct cs_sizing_comparis
     return view;
 }
 
+/* The largest significant difference of a step to the best one; 0: there is none. */
+static double spread_of(const struct cs_sizing_sweep *sweep)
+{
+    double largest = 0;
+    for (size_t i = 0; i < sweep->n_steps; i++) {
+        if (cs_sizing_means_of_step(sweep, i) == CS_MEANS_MORE) {
+            largest = fmax(largest, sweep->steps[i].more_us.value);
+        }
+    }
+    return largest;
+}
+
+/* The same sweep about another service. Only the headline's replications are paired. NULL: a step
+ * lacks the service, or can't fail. */
+static const struct cs_sizing_sweep *
+sweep_about(struct cs_arena *arena, const struct cs_sizing_sweep *sweep, const char *subject)
+{
+    struct cs_sizing_sweep *view = CS_COPY_ARRAY(arena, sweep, 1);
+    struct cs_estimate least = {.value = HUGE_VAL};
+    view->steps = CS_COPY_ARRAY(arena, sweep->steps, sweep->n_steps);
+    for (size_t i = 0; i < view->n_steps; i++) {
+        const struct cs_sizing *own = view->steps[i].sizing;
+        const struct cs_sizing_service *service = cs_sizing_find(own, subject);
+        if (service == NULL || !cs_sizing_can_fail(own)) {
+            return NULL;
+        }
+        struct cs_sizing *led = CS_COPY_ARRAY(arena, cs_sizing_led_by(arena, own, subject), 1);
+        led->compared = subject;
+        view->steps[i].sizing = led;
+        view->best = service->downtime_us.value < least.value ? i : view->best;
+        least = service->downtime_us.value < least.value ? service->downtime_us : least;
+    }
+    for (struct cs_sizing_step *it = view->steps; it < view->steps + view->n_steps; it++) {
+        it->more_us = cs_unpaired_difference(least, cs_sizing_headline(it->sizing)->downtime_us);
+    }
+    return view;
+}
+
+/* As in a comparison, the subject that changes most leads, unless the user named one. */
 static const struct cs_sizing_sweep *sweep_by_subject(struct cs_arena *arena,
                                                       const struct cs_sizing_sweep *sweep)
 {
@@ -211,7 +251,17 @@ static const struct cs_sizing_sweep *sweep_by_subject(struct cs_arena *arena,
     for (size_t i = 0; i < sweep->n_steps; i++) {
         view->steps[i].sizing = pool_design(arena, sizings, sweep->n_steps, sizings[i]);
     }
-    return view;
+    const struct cs_sizing *first = view->steps->sizing;
+    const struct cs_sizing_sweep *lead = view;
+    for (size_t s = 0; !first->is_asked && s < first->n_services; s++) {
+        const struct cs_sizing_sweep *other = s != first->headline &&
+                                                      cs_is_subject(first, &first->services[s])
+                                                  ? sweep_about(arena, view,
+                                                                first->services[s].subject)
+                                                  : NULL;
+        lead = other != NULL && spread_of(other) > LEAD_MARGIN * spread_of(lead) ? other : lead;
+    }
+    return lead;
 }
 
 /* ---- Any result ---- */

@@ -1,6 +1,7 @@
 /* One or two parameters varied. */
 #include <string.h>
 
+#include "reports/campaigns/change_title.h"
 #include "reports/campaigns/pictures.h"
 #include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/layout.h"
@@ -30,7 +31,7 @@ static const char *say_failure(const struct cs_document *document,
             return CS_SAID(document, words, {"name", it->kind_title});
         }
     }
-    return CS_SAID(document, words, {"name", name});
+    return CS_SAID(document, words, {"name", cs_say_failure_kind(document->arena, name)});
 }
 
 static const char *say_path(const struct cs_document *document, const struct cs_sizing_sweep *sweep,
@@ -164,7 +165,18 @@ static void tell_curve(struct cs_document *document, const struct cs_sizing_swee
     }
 }
 
-/* A picture for each subject. The tables add intervals, and the steps that the summary omits. */
+static bool is_constant(const struct cs_sizing_sweep *sweep, const struct cs_sizing_service *first)
+{
+    for (size_t i = 1; i < sweep->n_steps; i++) {
+        const struct cs_sizing_service *it = cs_sizing_find(sweep->steps[i].sizing, first->subject);
+        if (it == NULL || it->downtime_us.value != first->downtime_us.value) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* A picture for each subject that changes. The tables add intervals and omitted steps. */
 static void tell_curves(struct cs_document *document, const struct cs_sweep_summary *summary,
                         const struct cs_sizing_wish *wish)
 {
@@ -180,7 +192,7 @@ static void tell_curves(struct cs_document *document, const struct cs_sweep_summ
     for (size_t i = 0; i < first->n_services; i++) {
         const struct cs_sizing_service *service = &first->services[i];
         bool is_subject = cs_is_subject(first, service);
-        if (service != headline && is_subject) {
+        if (service != headline && is_subject && !is_constant(sweep, service)) {
             struct cs_sizing_wish own = *wish;
             own.pictured = cs_result_led_by(document->arena, wish->pictured, service->subject);
             cs_tell_picture(document, &own, CS_DRAWING_CURVE);
@@ -231,7 +243,9 @@ struct cs_document *cs_tell_sweep(struct cs_arena *arena, const struct cs_sizing
     if (cs_end_first_screen(document)) {
         return document;
     }
+    const char **labels = CS_NEW_ARRAY(arena, const char *, sweep->n_steps);
     for (size_t i = 0; i < sweep->n_steps; i++) { /* errors that all steps have are the design's */
+        labels[i] = cs_sweep_value(document, sweep, &sweep->steps[i]);
         cs_tell_errors(document, sizings, i,
                        i == 0 ? NULL : cs_sweep_setting(document, sweep, &sweep->steps[i]));
     }
@@ -239,7 +253,7 @@ struct cs_document *cs_tell_sweep(struct cs_arena *arena, const struct cs_sizing
         cs_doc_conclusion(document);
     }
     tell_curves(document, summary, wish);
-    cs_tell_failure_sections(document, (struct cs_rated_designs){sizings, sweep->n_steps, NULL},
+    cs_tell_failure_sections(document, (struct cs_rated_designs){sizings, sweep->n_steps, labels},
                              wish);
     cs_tell_method(document, sizings, sweep->n_steps, wish);
     cs_tell_commands(document, sizings, sweep->n_steps);

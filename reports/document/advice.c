@@ -27,7 +27,7 @@ const char *cs_advice_with_cost(struct cs_arena *arena, const struct cs_language
 
 const char *cs_advice_drawbacks(struct cs_arena *arena, const struct cs_advice *advice)
 {
-    return advice->side_effects == NULL
+    return !cs_has_side_effects(advice)
                ? advice->drawback
                : cs_arena_printf(arena, "%s %s", advice->drawback, advice->side_effects->text);
 }
@@ -62,9 +62,7 @@ void cs_doc_advice_list(struct cs_document *document, const struct cs_advice_lis
     }
 }
 
-bool cs_has_side_effects(const struct cs_document *words, const struct cs_advice *advice)
+bool cs_has_side_effects(const struct cs_advice *advice)
 {
-    return advice->side_effects != NULL &&
-           !cs_same_text(advice->side_effects->text,
-                         cs_doc_fixed(words, CS_T_ADVICE_NOTHING_WORSE));
+    return advice->side_effects != NULL && !advice->side_effects->is_harmless;
 }

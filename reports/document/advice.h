@@ -19,7 +19,7 @@ const char *cs_advice_with_cost(struct cs_arena *arena, const struct cs_language
 const char *cs_doc_advice_effect(const struct cs_document *document, const struct cs_advice *advice,
                                  size_t missed);
 
-/* The drawback, and then which single failures the change makes worse, if that was tested. */
+/* The drawback, and then which single failures the change makes worse, if any. */
 const char *cs_advice_drawbacks(struct cs_arena *arena, const struct cs_advice *advice);
 
 /* Adds them to a JSON object as its member "recommendations"; nothing when nothing was tried. */
@@ -32,6 +32,6 @@ void cs_remedy_json(struct cs_text *out, const struct cs_advice *advice);
 void cs_doc_advice_option(struct cs_document *document, const struct cs_advice *advice);
 
 /* Whether anything was seen to get worse with it. */
-bool cs_has_side_effects(const struct cs_document *words, const struct cs_advice *advice);
+bool cs_has_side_effects(const struct cs_advice *advice);
 
 #endif

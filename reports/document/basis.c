@@ -365,12 +365,15 @@ static void find_pages(const char *source, bool *pages)
 }
 
 /* Milestone's guide, with the pages behind the rules that applied and the events of the run.
- * NULL: the run rests on none of them, and has no XProtect. */
+ * NULL: the run has no XProtect. */
 static const char *guide_text(const struct cs_document *document)
 {
     const struct cs_judgement *judgement = document->report->judgement;
     const struct cs_trace *trace = document->report->story->trace;
     bool pages[GUIDE_PAGES] = {false};
+    if (!cs_doc_has_people(document->report)) {
+        return NULL;
+    }
     for (size_t i = 0; i < judgement->rule_count; i++) {
         if (judgement->rules[i].exercised > 0 && judgement->rules[i].rule->source != NULL) {
             find_pages(judgement->rules[i].rule->source, pages);
@@ -389,7 +392,7 @@ static const char *guide_text(const struct cs_document *document)
         }
     }
     const char *guide = cs_doc_fixed(document, CS_T_LEAD_GUIDE);
-    return count == 0 ? (cs_doc_has_people(document->report) ? guide : NULL)
+    return count == 0 ? guide
                       : FILLED(document, count == 1 ? CS_T_LEAD_PAGE : CS_T_LEAD_PAGES,
                                {"title", guide}, {"pages", cs_text_keep(document->arena, &list)});
 }

@@ -139,7 +139,7 @@ static void say_advice(struct cs_document *document, const struct cs_summary *su
                    ? text
                    : cs_arena_printf(document->arena, "%s %s", text, best.unhelped);
         cs_doc_text(document, CS_INK_PLAIN,
-                    !cs_has_side_effects(document, &best)
+                    !cs_has_side_effects(&best)
                         ? text
                         : cs_arena_printf(document->arena, "%s %s", text, best.side_effects->text));
     } else if (advice->list[0].kind == CS_ADVICE_PROCEDURE) {

@@ -188,6 +188,22 @@ static const struct cs_record *help_of(const struct cs_story *story, const struc
     return next->kind == CS_KIND_REPAIR && next->cause == root->seq ? next : root;
 }
 
+/* The last action during the outage that gave a disk or storage back before the help; NULL. */
+static const struct cs_record *storage_repair_before(const struct cs_story *story,
+                                                     const struct cs_outage *outage,
+                                                     const struct cs_record *help)
+{
+    const struct cs_records actions = cs_records_until(cs_records_of(story, CS_KIND_ACTION),
+                                                       help->t_us);
+    for (size_t i = actions.count; i-- > 0 && actions.list[i]->t_us > outage->from;) {
+        if (actions.list[i] < help && (cs_is_verb(actions.list[i]->what, CS_V_REPAIR_DISK) ||
+                                       cs_is_verb(actions.list[i]->what, CS_V_REPAIR_STORAGE))) {
+            return actions.list[i];
+        }
+    }
+    return NULL;
+}
+
 static const char *helped_text(const struct cs_report *report, const struct cs_final *final,
                                const struct cs_outage *outage, const struct cs_outage *last)
 {
@@ -203,6 +219,11 @@ static const char *helped_text(const struct cs_report *report, const struct cs_f
                       {"span", cs_doc_span(report, last->to - final->help->t_us)});
     }
     struct cs_text deed = {0};
+    const struct cs_record *repair = storage_repair_before(report->story, outage, final->help);
+    if (repair != NULL) {
+        cs_story_deed(report->story, repair, &deed);
+        cs_text_puts(&deed, "; ");
+    }
     cs_story_deed(report->story, final->help, &deed);
     bool planned = outage->root != NULL && outage->root->kind == CS_KIND_ACTION;
     cs_time since = outage->root == NULL ? outage->from : outage->root->t_us;
@@ -948,18 +969,34 @@ static const char *problem_of(const struct cs_summary *summary)
                : NULL;
 }
 
-/* "Met" must not seem to cover lost data. */
+/* "Met" must not seem to cover a kind of harm that has no target. */
 static const char *verdict_of(const struct cs_report *report,
                               const struct cs_summary_services *services)
 {
     const struct cs_targets *targets = services->targets;
     const char *verdict = cs_targets_text(report, targets);
-    bool is_clear = targets->count == 0 || targets->missed > 0 ||
-                    cs_harm_row(services, CS_HARM_TO_DATA) == NULL;
+    bool limits_data = false;
     for (size_t i = 0; i < targets->count; i++) {
-        is_clear = is_clear || targets->list[i].kind == CS_TARGET_DATA;
+        limits_data |= targets->list[i].kind == CS_TARGET_DATA;
     }
-    return is_clear ? verdict : FILLED(report, CS_T_TARGETS_NONE_FOR_DATA, {"verdict", verdict});
+    if (targets->count == targets->untested || targets->missed > 0) {
+        return verdict;
+    }
+    if (!limits_data && cs_harm_row(services, CS_HARM_TO_DATA) != NULL) {
+        return FILLED(report, CS_T_TARGETS_NONE_FOR_DATA, {"verdict", verdict});
+    }
+    for (size_t i = 0; i < services->count; i++) {
+        const struct cs_summary_service *it = &services->list[i];
+        if (it->served == services->lead && !it->lacks_workstation &&
+            (it->target == NULL || cs_target_is_untested(it->target))) {
+            const enum cs_client_id client = cs_client_of(it->served->told->id);
+            return FILLED(report, CS_T_TARGETS_NONE_FOR_OUTAGE, {"verdict", verdict},
+                          {"name", client == CS_CLIENT_RECORDING
+                                       ? fixed(report, CS_T_LEAD_RECORDING)
+                                       : it->served->told->name});
+        }
+    }
+    return verdict;
 }
 
 /* Nobody may plan by the outage of a run that Windows does not allow. */
@@ -970,7 +1007,7 @@ static const char *procedure_of(const struct cs_report *report)
         if (report->notices->list[i].kind == CS_NOTICE_NO_COMMAND &&
             advice->list->kind == CS_ADVICE_PROCEDURE) {
             return FILLED(report, CS_T_LEAD_PROCEDURE,
-                          {"span", cs_doc_span(report, advice->list->after)});
+                          {"span", cs_doc_span(report, advice->list->planned)});
         }
     }
     return NULL;

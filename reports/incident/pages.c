@@ -20,7 +20,8 @@ struct cs_document *cs_incident_document(const struct cs_incident_summary *summa
                     cs_log_joined(layout.words, summary->sentence,
                                   summary->replay != NULL ? summary->replay->headline : NULL));
     if (summary->replay != NULL && cs_replay_shows_users(summary->replay)) {
-        cs_doc_text(document, CS_INK_PLAIN, summary->replay->outages);
+        cs_doc_text(document, CS_INK_PLAIN,
+                    cs_log_joined(layout.words, summary->replay->steps, summary->replay->outages));
     }
     cs_doc_section(document, "answer", CS_T_LEAD_ROLES);
     cs_incident_add_roles(&layout, CS_INCIDENT_MOST_ROLES);
@@ -29,6 +30,9 @@ struct cs_document *cs_incident_document(const struct cs_incident_summary *summa
         cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_INCIDENT_RANGE_IS));
     }
     cs_incident_add_causes(&layout);
+    if (summary->replay != NULL) {
+        cs_replay_add_remedies(&layout);
+    }
     add_timeline(&layout);
     cs_incident_add_steps(&layout);
     cs_incident_add_disagreements(&layout);

@@ -48,6 +48,7 @@ const struct cs_replay_summary *cs_replay_summary_make(const struct cs_log_words
 /* replay_blocks.c: the section of a report, and what follows the incident's headline on a first
  * screen. */
 void cs_replay_add_section(const struct cs_incident_layout *layout);
+void cs_replay_add_remedies(const struct cs_incident_layout *layout);
 void cs_replay_add_screen(const struct cs_incident_layout *layout);
 
 /* replay_json.c: the member "replay". */

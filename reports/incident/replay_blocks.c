@@ -31,7 +31,7 @@ static int rank_of(const struct cs_replay_trial *trial, const struct cs_replay_r
         return 0;
     }
     const bool differs = row->verdict >= CS_REPLAY_EARLIER && row->verdict != CS_REPLAY_UNCONFIRMED;
-    return row->type == CS_MILESTONE_RESOURCE_ONLINE ? 3 : 1 + !differs;
+    return differs ? 1 : row->type == CS_MILESTONE_RESOURCE_ONLINE ? 3 : 2;
 }
 
 /* Marks at most `*count` rows of the first `ranks`, and sets it to their number. */
@@ -113,13 +113,16 @@ static bool has_remedies(const struct cs_incident_replay *replay)
     return replay->advice != NULL && replay->advice->count > 0;
 }
 
-static void add_remedies(const struct cs_incident_layout *layout)
+void cs_replay_add_remedies(const struct cs_incident_layout *layout)
 {
     struct cs_document *document = layout->document;
     const struct cs_replay_summary *summary = layout->summary->replay;
     const struct cs_advice_list *list = summary->replay->advice;
     if (!has_remedies(summary->replay)) {
-        cs_incident_add_text(document, CS_INK_PLAIN, summary->no_remedy);
+        if (summary->no_remedy != NULL) {
+            cs_doc_section(document, "recommendations", CS_T_RECOMMENDATIONS);
+            cs_doc_text(document, CS_INK_PLAIN, summary->no_remedy);
+        }
         return;
     }
     cs_doc_section(document, "recommendations", CS_T_REPLAY_REMEDIES);
@@ -148,19 +151,17 @@ void cs_replay_add_section(const struct cs_incident_layout *layout)
     cs_doc_section(document, "replay", CS_T_REPLAY);
     cs_doc_text(document, ink_of(summary->outcome), summary->headline);
     cs_incident_add_text(document, CS_INK_PLAIN, summary->sentence);
-    cs_doc_text(document, CS_INK_PLAIN, summary->steps);
+    const bool is_on_page_one = !layout->is_terminal && cs_replay_shows_users(summary);
+    cs_incident_add_text(document, CS_INK_PLAIN, is_on_page_one ? NULL : summary->steps);
     add_milestones(layout, layout->is_terminal ? CS_DOC_MOST_LINES : PAGE_ROWS,
                    layout->is_terminal ? RANKS : RANKS - 1);
-    cs_incident_add_text(document, CS_INK_PLAIN,
-                         layout->is_terminal || !cs_replay_shows_users(summary) ? summary->outages
-                                                                                : NULL);
+    cs_incident_add_text(document, CS_INK_PLAIN, is_on_page_one ? NULL : summary->outages);
     add_readings(layout, SIZE_MAX);
     cs_doc_heading(document, cs_doc_fixed(document, CS_T_REPLAY_ASSUMPTIONS));
     cs_doc_list(document);
     for (size_t i = 0; i < summary->n_assumptions; i++) {
         cs_doc_add(document, summary->assumptions[i], CS_INK_PLAIN, 0);
     }
-    add_remedies(layout);
 }
 
 void cs_replay_add_screen(const struct cs_incident_layout *layout)

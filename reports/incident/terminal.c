@@ -131,6 +131,7 @@ static void add_details(const struct cs_incident_layout *layout)
     cs_incident_add_disagreements(layout);
     if (summary->replay != NULL) {
         cs_replay_add_section(layout);
+        cs_replay_add_remedies(layout);
     }
     cs_incident_add_certainty(layout);
     cs_incident_add_limits(layout);

@@ -53,13 +53,6 @@ struct times {
     size_t count;
 };
 
-static int by_time(const void *left, const void *right)
-{
-    cs_time a = *(const cs_time *)left;
-    cs_time b = *(const cs_time *)right;
-    return (a > b) - (a < b);
-}
-
 /* When anything changed, each instant once, with begin and end of the run. */
 static struct times changes_of(struct cs_arena *arena, const struct cs_lanes *lanes)
 {
@@ -78,7 +71,7 @@ static struct times changes_of(struct cs_arena *arena, const struct cs_lanes *la
     for (size_t i = 0; i < lanes->n_marks; i++) {
         times.list[times.count++] = lanes->marks[i].record->t_us;
     }
-    qsort(times.list, times.count, sizeof(cs_time), by_time);
+    qsort(times.list, times.count, sizeof(cs_time), cs_compare_times);
     size_t kept = 0;
     for (size_t i = 0; i < times.count; i++) {
         if (kept == 0 || times.list[kept - 1] != times.list[i]) {
@@ -91,7 +84,7 @@ static struct times changes_of(struct cs_arena *arena, const struct cs_lanes *la
 
 static int by_length(const void *left, const void *right)
 {
-    return by_time(right, left);
+    return cs_compare_times(right, left);
 }
 
 /* Where sorted lengths fall most steeply after the first `from`, and by more than `least` times:
@@ -120,8 +113,10 @@ static void find_bad(const struct cs_lanes *lanes, enum cs_lane_kind kind,
         size_t place = 0;
         for (size_t j = 0; j < lanes->list[i].count; j++) {
             const struct cs_bar *bar = &lanes->list[i].bars[j];
+            const bool is_out = bar->tone == CS_TONE_BAD ||
+                                (bar->tone == CS_TONE_PENDING && kind == CS_LANE_ROLE);
             for (; place + 1 < times->count && times->list[place] < bar->to; place++) {
-                bad[place] |= bar->tone == CS_TONE_BAD && times->list[place] >= bar->from;
+                bad[place] |= is_out && times->list[place] >= bar->from;
             }
         }
     }

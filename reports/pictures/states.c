@@ -262,13 +262,6 @@ static struct cs_state_change component_at(const struct finder *finder,
 
 /* ---- All of them ---- */
 
-static int by_time(const void *left, const void *right)
-{
-    cs_time a = *(const cs_time *)left;
-    cs_time b = *(const cs_time *)right;
-    return (a > b) - (a < b);
-}
-
 static void add_moment(struct finder *finder, cs_time at)
 {
     if (at > finder->story->horizon) {
@@ -316,7 +309,7 @@ static void find_moments(struct finder *finder, const struct part *part)
         add_moment(finder, finder->own[i]->record->t_us);
         add_moment(finder, finder->own[i]->to);
     }
-    qsort(finder->moments, finder->n_moments, sizeof *finder->moments, by_time);
+    qsort(finder->moments, finder->n_moments, sizeof *finder->moments, cs_compare_times);
 }
 
 static bool is_same(const struct cs_state_change *one, const struct cs_state_change *other)

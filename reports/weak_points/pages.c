@@ -49,8 +49,7 @@ static void add_table_note(const struct cs_weak_layout *layout)
                      {true, CS_T_WEAK_FIGURES_ARE},
                      {has_recording, CS_T_WEAK_PER_SERVER},
                      {has_two, CS_T_WEAK_KINDS_ARE},
-                     {has_unrated, CS_T_WEAK_NO_RATE_IS},
-                     {!cs_has_appendix(layout->document->cover), CS_T_WEAK_IN_FULL}};
+                     {has_unrated, CS_T_WEAK_NO_RATE_IS}};
     struct cs_text note = {0};
     for (size_t i = 0; i < CS_LEN(sentences); i++) {
         if (sentences[i].applies) {

@@ -511,6 +511,10 @@ static void select_loss(struct cs_weak_summary *summary)
         worst = loss->most - loss->limit > worst->most - worst->limit ? loss : worst;
     }
     const char *said = with_rows(summary, cs_weak_say_loss(&summary->words, worst), worst);
+    if (worst->is_missed && worst->unstored == NULL && worst->most != CS_TIME_MAX &&
+        points->backups != NULL) {
+        said = cs_arena_printf(summary->words.arena, "%s %s.", said, points->backups);
+    }
     if (worst->premise != NULL) {
         said = cs_arena_printf(summary->words.arena, "%s %s", said, worst->premise);
     }
@@ -556,6 +560,27 @@ static void select_targets(struct cs_weak_summary *summary)
             {"list",
              cs_weak_join(&summary->words, points->unchecked, unchecked, MOST_NAMED, "; ")});
     }
+}
+
+/* A target for data loss has said it already. */
+static void select_data_at_risk(struct cs_weak_summary *summary)
+{
+    const struct cs_weak_words *words = &summary->words;
+    const struct cs_data_at_risk *it = &summary->points->data_at_risk;
+    if (it->most == 0 || it->is_unknown) {
+        return;
+    }
+    for (size_t i = 0; i < summary->points->n_losses; i++) {
+        if (summary->points->losses[i].unstored == NULL) {
+            return;
+        }
+    }
+    const bool is_all = it->most == CS_TIME_MAX;
+    summary->data_at_risk = CS_WEAK_SAY(
+        words, CS_T_WEAK_DATA_AT_RISK, {"failure", it->title},
+        {"data", is_all ? fixed(summary, CS_T_ALL_DATA)
+                        : CS_WEAK_SAY(words, CS_T_WAYS_CHANGES_OF,
+                                      {"span", cs_weak_span(words, it->most)})});
 }
 
 static void select_errors(struct cs_weak_summary *summary)
@@ -649,6 +674,7 @@ static const struct cs_weak_summary *make(struct cs_arena *arena,
     select_changes(summary);
     select_basis(summary);
     select_targets(summary);
+    select_data_at_risk(summary);
     select_always_out(summary);
     select_errors(summary);
     select_headline(summary);

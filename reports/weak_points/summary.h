@@ -119,12 +119,13 @@ struct cs_weak_summary {
     const struct cs_weak_report *report;
     bool is_for_page; /* of a report, which doesn't list every row */
     const struct cs_weak_points *points;
-    const char *title;       /* of a report */
-    const char *headline;    /* no full stop */
-    const char *sentence;    /* below it; may be "" */
-    const char *partial;     /* what is missing; NULL: nothing */
-    const char *always_out;  /* services that never work, and are in no list; NULL: none */
-    const char *fails_check; /* NULL: the design has no errors */
+    const char *title;        /* of a report */
+    const char *headline;     /* no full stop */
+    const char *sentence;     /* below it; may be "" */
+    const char *partial;      /* what is missing; NULL: nothing */
+    const char *always_out;   /* services that never work, and are in no list; NULL: none */
+    const char *data_at_risk; /* a sentence; NULL: there is none, or it has a target */
+    const char *fails_check;  /* NULL: the design has no errors */
     enum cs_target_result verdict;
     const char *targets; /* the same in words, with the targets that were not checked */
     struct cs_weak_judged *judged;

@@ -43,9 +43,8 @@ static void add_changes(const struct cs_weak_layout *layout, size_t from, size_t
                                 ? cs_doc_fixed(layout->document, advice->is_assessed
                                                                      ? CS_T_WEAK_IS_ASSESSED
                                                                      : CS_T_WEAK_NOT_TRIED)
-                            : cs_has_side_effects(layout->document, advice)
-                                ? advice->side_effects->text
-                                : NULL;
+                            : cs_has_side_effects(advice) ? advice->side_effects->text
+                                                          : NULL;
         const char *text = cs_arena_printf(summary->words.arena, "%s.%s%s",
                                            summary->changes[i].title, worse == NULL ? "" : " ",
                                            worse == NULL ? "" : worse);

@@ -231,31 +231,37 @@ static void check_pool(struct cs_checking *c, const struct cs_recorders *all)
     int worst = CS_NONE;
     int worst_count = 0;
     int worst_replaced = 0;
+    int n_short = 0;
     for (int d = 0; d < places->n_domains; d++) {
         int count = 0;
         int replaced = count_replaced(all, d, &count);
         if (replaced > 0) {
             cs_applies(c, CS_K_XP_POOL);
         }
-        if ((replaced > 0 || has_whole_pool(all, d, count)) &&
-            count - replaced > worst_count - worst_replaced) {
+        const bool is_short = replaced < count && (replaced > 0 || has_whole_pool(all, d, count));
+        n_short += is_short;
+        if (is_short && count - replaced > worst_count - worst_replaced) {
             worst = d;
             worst_count = count;
             worst_replaced = replaced;
         }
     }
+    const char *more = n_short < 2
+                           ? ""
+                           : cs_arena_printf(c->arena, ". %d more %s too few as well", n_short - 1,
+                                             n_short == 2 ? "place has" : "places have");
     if (worst != CS_NONE && worst_count == 1) {
         cs_find(c, CS_K_XP_POOL, cs_place_of(c->xprotect, "Components"),
                 "If %s fails, no failover recording server outside it can replace its recording "
-                "server",
-                places->domains[worst].name);
+                "server%s",
+                places->domains[worst].name, more);
     } else if (worst != CS_NONE) {
         cs_find(c, CS_K_XP_POOL, cs_place_of(c->xprotect, "Components"),
                 "If %s fails, the failover recording servers outside it can replace %s of its %d "
-                "recording servers",
+                "recording servers%s",
                 places->domains[worst].name,
                 worst_replaced == 0 ? "none" : cs_arena_printf(c->arena, "%d", worst_replaced),
-                worst_count);
+                worst_count, more);
     }
 }
 
@@ -270,6 +276,12 @@ void cs_check_recorders(struct cs_checking *c)
         CS_FIND_IF(!has_standby_outside(&all, r, CS_NONE), c, CS_K_XP_FAILOVER_RECORDER,
                    all.items[all.recorders[r]], "%s has no failover recording server",
                    c->design->components[all.recorders[r]].name);
+    }
+    const char *product = cs_text_of(c->xprotect, "Product");
+    if (product != NULL && all.n_standbys > 0) {
+        CS_FIND_IF(!cs_mentions(product, "Corporate") && !cs_mentions(product, "Expert"), c,
+                   CS_K_XP_STANDBY_PRODUCT, cs_json_member(c->xprotect, "Product"),
+                   "Failover recording servers need XProtect Expert or Corporate, not %s", product);
     }
     for (int s = 0; s < all.n_standbys; s++) {
         check_use(c, &all, s);

@@ -10,6 +10,13 @@
  * 2^53 microseconds, the most that a trace can hold, are 285 years. */
 typedef int64_t cs_time;
 
+/* For qsort and bsearch: two of them, the earlier first. */
+static inline int cs_compare_times(const void *one, const void *other)
+{
+    const cs_time left = *(const cs_time *)one, right = *(const cs_time *)other;
+    return (left > right) - (left < right);
+}
+
 #define CS_MS ((cs_time)1000)
 #define CS_SECOND ((cs_time)1000000)
 #define CS_MINUTE (60 * CS_SECOND)

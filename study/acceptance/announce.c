@@ -168,13 +168,6 @@ static void add_events(const struct cs_planner *planner, const struct cs_drill *
 
 /* ---- Times ---- */
 
-static int by_time(const void *one, const void *other)
-{
-    const cs_time a = *(const cs_time *)one;
-    const cs_time b = *(const cs_time *)other;
-    return (a > b) - (a < b);
-}
-
 static cs_time target_of(const struct cs_planner *planner, const struct cs_drill *drill,
                          const char *service)
 {
@@ -221,7 +214,7 @@ static void add_outages(const struct cs_planner *planner, const struct cs_drill 
             break;
         }
         cs_time *times = &drill->recoveries[i * repetitions];
-        qsort(times, repetitions, sizeof *times, by_time);
+        qsort(times, repetitions, sizeof *times, cs_compare_times);
         if (times[repetitions - 1] == 0) {
             continue;
         }

@@ -166,7 +166,8 @@ static struct cs_test_instruction check_settings(const struct cs_planner *planne
     add_owner(&all[0], CS_PLAN_TEXT(planner, CS_T_PLAN_CHANGE_CLUSTER), "Cluster.", design->props);
     for (int i = 0; i < design->n_groups; i++) {
         const struct cs_group *it = &design->groups[i];
-        add_owner(&all[1], it->name, cs_arena_printf(arena, "Groups[%s].", it->name), it->props);
+        add_owner(&all[1], cs_plan_role(planner, i),
+                  cs_arena_printf(arena, "Groups[%s].", it->name), it->props);
     }
     for (int i = 0; i < design->n_resources; i++) {
         const struct cs_resource *it = &design->resources[i];

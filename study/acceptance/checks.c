@@ -109,7 +109,7 @@ static void check_for_unknown_roles(const struct cs_planner *planner, struct cs_
 {
     struct cs_text known = {0};
     for (int i = 0; i < planner->design->n_groups; i++) {
-        cs_plan_list_quoted(planner, &known, planner->design->groups[i].name);
+        cs_plan_list_quoted(planner, &known, cs_plan_role(planner, i));
     }
     for (size_t i = 0; i < planner->n_unsimulated; i++) {
         cs_plan_list_quoted(planner, &known, planner->unsimulated[i].name);
@@ -135,7 +135,7 @@ static void check_content(const struct cs_planner *planner, struct cs_instructio
         if (!is_role(planner, i) || planner->tolerances[i] != tolerance) {
             continue;
         }
-        cs_plan_list_quoted(planner, &roles, design->groups[i].name);
+        cs_plan_list_quoted(planner, &roles, cs_plan_role(planner, i));
         for (int k = 0; k < design->groups[i].n_resources; k++) {
             const struct cs_resource *it = &design->resources[design->groups[i].resources[k]];
             const char *name = by_service ? it->name : cs_resource_type_name(it);
@@ -207,7 +207,7 @@ static void switch_off_failback(const struct cs_planner *planner, struct cs_inst
 {
     for (int i = 0; i < planner->design->n_groups; i++) {
         if (planner->home[i] != CS_NONE && cs_has_failback_window(planner->design, i)) {
-            const char *name = planner->design->groups[i].name;
+            const char *name = cs_plan_role(planner, i);
             const char *role = cs_powershell_string(planner->arena, name);
             cs_instruct(planner, to, CS_PLAN_SAY(planner, CS_T_PLAN_FAILBACK_OFF, {"name", name}),
                         cs_arena_printf(planner->arena,

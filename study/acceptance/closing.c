@@ -44,7 +44,7 @@ static void add_role(const struct cs_planner *planner, struct cs_instructions *t
 {
     struct cs_arena *arena = planner->arena;
     const struct cs_watch *watch = &planner->watches[cs_watch_of_group(planner, group)];
-    const char *role = cs_powershell_string(arena, watch->name);
+    const char *role = cs_powershell_string(arena, cs_plan_role(planner, group));
     const int64_t setting = planner->design->groups[group].props[CS_P_FAILOVER_THRESHOLD].value;
     const char *state = CS_PLAN_SAY(
         planner, exposed->left == 0 ? CS_T_PLAN_CLOSE_NONE_LEFT : CS_T_PLAN_CLOSE_SOME_LEFT,
@@ -65,7 +65,7 @@ static void restore_failback(const struct cs_planner *planner, struct cs_instruc
 {
     for (int i = 0; i < planner->design->n_groups; i++) {
         if (planner->home[i] != CS_NONE && cs_has_failback_window(planner->design, i)) {
-            const char *name = planner->design->groups[i].name;
+            const char *name = cs_plan_role(planner, i);
             cs_instruct(planner, to, CS_PLAN_SAY(planner, CS_T_PLAN_CLOSE_FAILBACK, {"name", name}),
                         cs_arena_printf(planner->arena,
                                         "(Get-ClusterGroup -Name %s).AutoFailbackType = 1",

@@ -278,7 +278,10 @@ const char *cs_powershell_string(struct cs_arena *arena, const char *text);
 /* Adds an item to a list that commas separate. */
 void cs_plan_list(struct cs_text *out, const char *item);
 
-/* The same with the item as a string of PowerShell. */
+/* The name of a role in Windows. SQL Server names that of an availability group after the group. */
+const char *cs_plan_role(const struct cs_planner *planner, int group);
+
+/* As cs_plan_list, with the item as a string of PowerShell. */
 void cs_plan_list_quoted(const struct cs_planner *planner, struct cs_text *out, const char *item);
 
 /* "A, B and C" */

@@ -54,7 +54,7 @@ static void check_resource(const struct cs_planner *planner, struct cs_instructi
 {
     struct cs_arena *arena = planner->arena;
     const struct cs_resource *it = &planner->design->resources[resource];
-    const char *role = planner->design->groups[it->group].name;
+    const char *role = cs_plan_role(planner, it->group);
     const char *name = it->name;
     const char *query = cs_arena_printf(arena, "Get-ClusterResource -Name %s",
                                         cs_powershell_string(arena, name));
@@ -115,7 +115,7 @@ static void check_role(const struct cs_planner *planner, struct cs_instructions 
                         "Get-ClusterGroup -Name %s | Where-Object { ($_.FailoverThreshold -ne "
                         "%s%s) -or $_.FailoverPeriod -ne %s } | Format-Table Name, "
                         "FailoverThreshold, FailoverPeriod",
-                        cs_powershell_string(arena, watch->name), limit,
+                        cs_powershell_string(arena, cs_plan_role(planner, group)), limit,
                         is_default ? " -and $_.FailoverThreshold -ne 4294967295" : "", period));
 }
 

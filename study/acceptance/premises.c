@@ -76,7 +76,7 @@ static void check_owners(const struct cs_planner *planner, struct cs_instruction
                 cs_plan_list(&nodes, design->nodes[node].name);
             }
         }
-        cs_text_printf(&list, "%s%s = %s", list.length > 0 ? "; " : "", design->groups[i].name,
+        cs_text_printf(&list, "%s%s = %s", list.length > 0 ? "; " : "", cs_plan_role(planner, i),
                        keep(planner, &nodes));
     }
     if (list.length > 0) {
@@ -108,7 +108,7 @@ static void check_failback_windows(const struct cs_planner *planner, struct cs_i
     for (int i = 0; i < design->n_groups; i++) {
         if (design->groups[i].props[CS_P_AUTO_FAILBACK_TYPE].value == 1 &&
             !cs_has_failback_window(design, i)) {
-            cs_plan_list_quoted(planner, &names, design->groups[i].name);
+            cs_plan_list_quoted(planner, &names, cs_plan_role(planner, i));
         }
     }
     if (names.length > 0) {
@@ -157,7 +157,7 @@ static void check_priorities(const struct cs_planner *planner, struct cs_instruc
     for (int i = 0; planner->design->windows >= CS_WIN_2012 && i < planner->design->n_groups; i++) {
         if (is_moved(planner, i) && planner->tolerances[i] == CS_TOLERATES_ENDING &&
             cs_starts_by_itself(planner, i)) {
-            cs_plan_list_quoted(planner, &names, planner->design->groups[i].name);
+            cs_plan_list_quoted(planner, &names, cs_plan_role(planner, i));
         }
     }
     if (names.length > 0) {

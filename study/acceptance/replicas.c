@@ -14,6 +14,14 @@ static const char *name_of(const struct cs_planner *planner,
     return planner->design->resources[group->resource].name;
 }
 
+const char *cs_plan_role(const struct cs_planner *planner, int group)
+{
+    const struct cs_design *design = planner->design;
+    return design->imported == NULL && cs_availability_group_in(design, group) != CS_NONE
+               ? name_of(planner, group_in(planner, group))
+               : design->groups[group].name;
+}
+
 /* ---- The test ---- */
 
 /* The first node that can take over without loss (A30); CS_NONE. */

@@ -90,10 +90,10 @@ void cs_plan_check_states(const struct cs_planner *planner, struct cs_instructio
     list_parts(planner, &resources, CS_PART_STOPPED_RESOURCE);
     for (int i = 0; i < design->n_groups; i++) {
         if (planner->home[i] != CS_NONE) {
-            cs_plan_list_quoted(planner, &running, design->groups[i].name);
+            cs_plan_list_quoted(planner, &running, cs_plan_role(planner, i));
         } else if (cs_same_text(planner->watches[cs_watch_of_group(planner, i)].normal,
                                 "Offline")) {
-            cs_plan_list_quoted(planner, &roles, design->groups[i].name);
+            cs_plan_list_quoted(planner, &roles, cs_plan_role(planner, i));
         }
     }
     const char *off = keep(planner, &resources);

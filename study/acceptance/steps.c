@@ -250,7 +250,7 @@ static const char *roles_on(const struct cs_planner *planner, const int *places,
 {
     struct cs_text out = {0};
     for (int i = 0; i < planner->design->n_groups; i++) {
-        const char *name = planner->design->groups[i].name;
+        const char *name = cs_plan_role(planner, i);
         if (places[i] == node) {
             cs_plan_list(&out, is_quoted ? cs_powershell_string(planner->arena, name) : name);
         }

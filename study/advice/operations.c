@@ -261,7 +261,6 @@ bool cs_propose_faster_repair(const struct cs_evidence *e, const struct cs_sizin
                      strcmp(cause->title, cs_hazard_title(e->arena, hazard)) != 0;
     c->detail = is_of_all ? cs_hazard_kinds[hazard->kind].name : hazard->name;
     c->words.other = is_of_all ? cs_hazard_kind_title(hazard) : cause->title;
-    c->words.now = cs_say_span(e->arena, (double)cs_dist_mean(&hazard->repair.dist));
     cs_candidate_set(e->arena, c, cs_text_keep(e->arena, &text), "Failures[%s].Repair", c->detail);
     return true;
 }

@@ -1,7 +1,10 @@
 /* The way to run the Server Configurator that Windows allows. It is simulated for its figure: it
  * completes the work, although it takes longer than the ways that don't. */
+#include <stdlib.h>
+
 #include "study/advice/finders.h"
 #include "study/advice/run.h"
+#include "study/replications.h"
 
 static bool is_pause(const struct cs_action_spec *action)
 {
@@ -90,6 +93,24 @@ static bool has_worked(const struct cs_story *story, const struct cs_outages *ou
     return true;
 }
 
+/* The downtime to plan for: the upper end of the range that a run has. */
+static cs_time planned_downtime(struct cs_arena *arena, const struct cs_scenario *scenario,
+                                struct cs_run_options options, const char *service)
+{
+    enum { RUNS = 100, ABOVE = 5 };
+    const struct cs_replications all = cs_replications_of(arena, scenario, options);
+    cs_time totals[RUNS];
+    for (uint32_t i = 0; i < RUNS; i++) {
+        struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
+        const struct cs_story *story = cs_story_new(scratch,
+                                                    cs_replication_trace(scratch, &all, i));
+        totals[i] = cs_served_find(cs_outages_of_users(story), service)->total;
+        cs_arena_free(scratch);
+    }
+    qsort(totals, RUNS, sizeof *totals, cs_compare_times);
+    return totals[RUNS - 1 - ABOVE];
+}
+
 bool cs_advise_procedure(const struct cs_advised_run *run, const struct cs_evidence *e,
                          struct cs_advice *advice)
 {
@@ -121,8 +142,11 @@ bool cs_advise_procedure(const struct cs_advised_run *run, const struct cs_evide
     advice->service = log_in->told->id;
     advice->before = log_in->total;
     advice->after = cs_served_find(outages, log_in->told->id)->total;
+    const cs_time planned = planned_downtime(e->arena, scenario, run->options, advice->service);
+    advice->planned = planned > advice->after ? planned : advice->after;
     advice->effect = CS_FILLED(e->arena, cs_advice_language(), CS_T_PROCEDURE_EFFECT,
-                               {"span", cs_advice_span(story, advice->after)});
+                               {"span", cs_advice_span(story, advice->after)},
+                               {"most", cs_advice_span(story, advice->planned)});
     advice->drawback = cs_advice_language()->texts[CS_T_PROCEDURE_TIMES];
     return true;
 }

@@ -17,10 +17,11 @@ struct cs_side_effect {
 /* What a change of the design does to all single failures. */
 struct cs_side_effects {
     const struct cs_side_effect *list; /* the gravest first */
-    size_t count;                      /* 0: nothing gets worse */
+    size_t count;                      /* 0: no single failure gets worse */
     size_t tested;                     /* failures */
     cs_time watch;                     /* how long the time after each was observed */
     const char *text;                  /* a sentence: "It makes no single failure worse." */
+    bool is_harmless;                  /* the sentence names no drawback of any kind */
 };
 
 /* What is left of a weak point with a change, in all runs and placements of its failures. */
@@ -61,6 +62,7 @@ struct cs_advice {
      * The same in all of a run's list. Of a campaign, the id of a subject: "client/Recording". */
     const char *service;
     cs_time before, after; /* its total downtime in the run (campaign: a year) */
+    cs_time planned;       /* of a procedure: the downtime that 19 of 20 runs stay within */
     cs_time saved;         /* the same for all services or roles together */
     size_t fixes;          /* so many missed targets are met */
     bool overlaps;         /* a campaign with it exceeds a limit, but only when failures overlap */

@@ -177,13 +177,6 @@ static const void *run_replication(void *context, size_t job, struct cs_arena *a
     return NULL;
 }
 
-static int by_time(const void *a, const void *b)
-{
-    cs_time left = *(const cs_time *)a;
-    cs_time right = *(const cs_time *)b;
-    return (left > right) - (left < right);
-}
-
 /* The median downtime of all services, with the trial's change or (NULL) without any. */
 static bool find_median(struct advisor *advisor, const struct cs_trial *trial, cs_time *median)
 {
@@ -200,7 +193,7 @@ static bool find_median(struct advisor *advisor, const struct cs_trial *trial, c
     if (cs_batch_run(advisor->workers, &batch).interrupted) {
         return false;
     }
-    qsort(advisor->totals, CS_ADVICE_RUNS, sizeof *advisor->totals, by_time);
+    qsort(advisor->totals, CS_ADVICE_RUNS, sizeof *advisor->totals, cs_compare_times);
     *median = advisor->totals[CS_ADVICE_RUNS / 2];
     return true;
 }

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "study/advice/advice.h"
+#include "study/advice/finders.h"
 #include "study/advice/guidance.h"
 #include "study/advice/trials.h"
 #include "study/evaluation/failures/table.h"
@@ -478,6 +479,18 @@ static size_t most_steps(struct advisor *advisor)
     return most;
 }
 
+/* Lost backups have no row, and so no replay. */
+static const char *advise_backups(const struct advisor *advisor)
+{
+    const struct cs_evidence evidence = {.arena = advisor->arena,
+                                         .scenario = &advisor->own.scenario};
+    struct cs_candidate candidate = cs_candidate_of(CS_R_BACKUPS);
+    return cs_propose_backups(&evidence, 0, &candidate) &&
+                   !cs_is_candidate_forbidden(evidence.scenario->design, &candidate)
+               ? cs_candidate_title(advisor->arena, &candidate)
+               : NULL;
+}
+
 bool cs_advise_weak_points(struct cs_arena *arena, const struct cs_source *source,
                            const struct cs_weak_search *search, struct cs_weak_points *points,
                            const struct cs_workers *workers)
@@ -506,6 +519,7 @@ bool cs_advise_weak_points(struct cs_arena *arena, const struct cs_source *sourc
         points->findings[i].advice = &advisor.lists[i];
         points->findings[i].forbidden = advisor.forbidden[i];
     }
+    points->backups = advise_backups(&advisor);
     advisor.own.next = advisor.changed;
     for (struct design *design = &advisor.own; design != NULL; design = design->next) {
         close_design(design);

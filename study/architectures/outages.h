@@ -13,6 +13,6 @@ CS_MUST_USE bool cs_way_find_outages(struct cs_arena *arena, const struct cs_sce
                                      const struct cs_workers *workers, struct cs_way *way);
 
 /* The worst loss of data after a hardware failure. It needs no simulation. */
-struct cs_way_loss cs_way_loss_of(struct cs_arena *arena, const struct cs_scenario *scenario);
+struct cs_data_at_risk cs_way_loss_of(struct cs_arena *arena, const struct cs_scenario *scenario);
 
 #endif

@@ -37,15 +37,6 @@ struct cs_way_outage {
     bool lasts; /* until somebody acts */
 };
 
-/* The most that one failed server, host, storage or link destroys of the databases. */
-struct cs_way_loss {
-    const char *fault, *title; /* as above; NULL: none destroys anything */
-    enum cs_failure_type type;
-    cs_time most;       /* CS_TIME_MAX: all */
-    bool is_unknown;    /* the design doesn't say whether there are backups */
-    const char *repair; /* of a network: writes are lost when it ends a split brain; else NULL */
-};
-
 /* The installation in one architecture. */
 struct cs_way {
     const struct cs_way_type *type;
@@ -82,7 +73,7 @@ struct cs_way {
     struct cs_causes causes; /* of the service's downtime */
     struct cs_way_outage server_failure, patching; /* 90th percentile, of the worst server */
     double patching_us; /* planned downtime a year: as the design says, else with monthly rounds */
-    struct cs_way_loss loss;
+    struct cs_data_at_risk loss;
     /* A setting that no target needs, and its saving a year. NULL: none matters. */
     const struct cs_upgrade *reserve;
     double reserve_us;

@@ -309,13 +309,6 @@ static bool is_circular(const struct cs_stage *stage, const struct cs_milestone 
 
 /* ---- Verdicts ---- */
 
-static int by_time(const void *a, const void *b)
-{
-    const cs_time left = *(const cs_time *)a;
-    const cs_time right = *(const cs_time *)b;
-    return (left > right) - (left < right);
-}
-
 static cs_time as_printed(cs_time time)
 {
     const cs_time unit = cs_replay_unit(time);
@@ -399,7 +392,7 @@ static void judge(const struct comparison *c, struct cs_replay_trial *trial)
         struct tally *tally = &c->tallies[i];
         struct cs_replay_row *row = &tally->row;
         if (row->runs > 0) {
-            qsort(tally->times, row->runs, sizeof *tally->times, by_time);
+            qsort(tally->times, row->runs, sizeof *tally->times, cs_compare_times);
             row->least = tally->times[0];
             row->median = tally->times[row->runs / 2];
             row->most = tally->times[row->runs - 1];

@@ -261,7 +261,18 @@ struct cs_weak_loss {
     const char *premise; /* a sentence: what a met target assumes about the backups; may be NULL */
 };
 
+/* The most that one failed server, host, storage or link destroys of the databases. */
+struct cs_data_at_risk {
+    const char *fault,
+        *title; /* as --fault takes it, and for people; NULL: none destroys anything */
+    enum cs_failure_type type;
+    cs_time most;       /* CS_TIME_MAX: all */
+    bool is_unknown;    /* the design doesn't say whether there are backups */
+    const char *repair; /* of a network: writes are lost when it ends a split brain; else NULL */
+};
+
 struct cs_weak_points {
+    struct cs_data_at_risk data_at_risk;
     const char *title, *file; /* of the design */
     uint64_t seed;
     const struct cs_story *calm; /* of a run without failures, for the design's diagram */
@@ -290,6 +301,7 @@ struct cs_weak_points {
     size_t n_targets, n_missed; /* services with an outage target; single failures that miss one */
     const struct cs_weak_loss *losses; /* the targets for data loss */
     size_t n_losses;
+    const char *backups;          /* advice to back up as often as these targets need; NULL: none */
     const char *const *unchecked; /* the other targets, as noun phrases */
     size_t n_unchecked;
     const char **untested; /* those of them that are about single failures */

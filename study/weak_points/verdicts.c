@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "reports/language/language.h"
+#include "study/evaluation/failures/data_at_risk.h"
 #include "study/evaluation/standings.h"
 #include "study/weak_points/search.h"
 
@@ -117,6 +118,7 @@ void cs_verdicts_find(const struct cs_weak_search *search, struct cs_weak_points
         unchecked[points->n_unchecked++] = search->asked.untested[i];
         points->untested[points->n_untested++] = search->asked.untested[i];
     }
+    points->data_at_risk = cs_data_at_risk(arena, search);
     points->losses = losses;
     points->unchecked = unchecked;
     points->subjects = search->subjects;

@@ -1,7 +1,6 @@
 /* Runs the campaigns of several designs side by side, and compares their downtime in pairs. */
 #include "study/years/comparison.h"
 
-#include <math.h>
 #include <string.h>
 
 #include "campaign/pooling.h"
@@ -112,16 +111,6 @@ struct cs_compared cs_years_compare(struct cs_arena *arena, const struct cs_plan
         add_results(arena, &all, &result);
     }
     return result;
-}
-
-struct cs_estimate cs_unpaired_difference(struct cs_estimate before, struct cs_estimate after)
-{
-    double more = after.value - before.value;
-    double below[2] = {after.value - after.low, before.high - before.value};
-    double above[2] = {after.high - after.value, before.value - before.low};
-    return (struct cs_estimate){more, more - sqrt(below[0] * below[0] + below[1] * below[1]),
-                                more + sqrt(above[0] * above[0] + above[1] * above[1]),
-                                before.known && after.known};
 }
 
 static const struct cs_sizing_service *service_in(const struct cs_sizing *sizing, const char *id)

@@ -22,9 +22,6 @@ struct cs_compared cs_years_compare(struct cs_arena *arena, const struct cs_plan
 struct cs_compared cs_sizings_compare(struct cs_arena *arena, struct cs_sizing **designs,
                                       size_t count);
 
-/* `after` less `before`, as if they were independent: the interval is wider than it need be. */
-struct cs_estimate cs_unpaired_difference(struct cs_estimate before, struct cs_estimate after);
-
 /* Finds the step of a sweep with the least downtime, and how much more the others have in the same
  * replications. `years` has the campaign of each step. */
 void cs_sweep_compare(const struct cs_years *years, struct cs_sizing_sweep *sweep);

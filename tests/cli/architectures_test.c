@@ -250,8 +250,8 @@ Test(architectures, assess_changes_it_if_that_is_cheaper)
            0, "Another architecture costs less in total.");
     expect(ASSESS MIRROR_ONLY
            "--price architecture:failover-pair=6000 --width 900 | "
-           "grep -A2 '^  Beyond the present' | grep -o 'Your design\\|Failover pair\\|EUR [0-9,]*'",
-           0, "Your design\nEUR 18,000\nFailover pair\nEUR 6,000\n");
+           "grep -A2 '^  Beyond the present' | grep -o '(present)\\|Failover pair\\|EUR [0-9,]*'",
+           0, "(present)\nEUR 18,000\nFailover pair\nEUR 6,000\n");
     expect(ASSESS MIRROR_ONLY "--price architecture:failover-pair=20000 " OTHER, 0,
            "[\"reachable\",\"availability-group\",\"unpriced\",null]");
 }

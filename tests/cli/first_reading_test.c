@@ -19,8 +19,8 @@ Test(first_reading, a_sweep_says_with_which_values_a_limit_is_exceeded)
 {
     expect(TWO_SITES "@ sweep d.json --vary OperatorReaction=5m,10m,2h --years 200" WIDE " >s; "
                      "grep -c -e 'outages up to 1 h .* Met: 5m and 10m. Missed.*: 2h' "
-                     "-e '^OperatorReaction is the time' s; grep -c 'reacts in 5 min' s",
-           1, "2\n0\n");
+                     "s; grep -c 'reacts in 5 min' s",
+           1, "1\n0\n");
 }
 
 Test(first_reading, a_sweep_tells_overlapping_failures_apart_as_a_campaign_does)
@@ -48,6 +48,124 @@ Test(first_reading, a_document_lists_only_the_sources_and_findings_that_add_some
                              "--report b.md >o; "
                              "grep -c '| Source |$' a.md b.md; grep -c 'Largest risks' c.md",
            1, "a.md:0\nb.md:1\n0\n");
+}
+
+#define TWO_RECORDERS INIT("--template xprotect --recording-servers 2")
+
+Test(first_reading, a_sweep_is_about_the_service_that_it_changes)
+{
+    expect(TWO_RECORDERS
+           "for service in '' --service=Recording; do @ sweep d.json --years 100 $service "
+           "--target Recording=99.9% --target 'Log in=99%' "
+           "--vary Failures.ServiceHang.Repair=10m,24h" WIDE
+           " | head -1 | grep -o 'of log-in\\|^Recording'; done",
+           0, "of log-in\nRecording\n");
+}
+
+Test(first_reading, a_slow_operator_prolongs_hangs_that_have_no_repair_time)
+{
+    expect(INIT("--nodes S") "for set in 5m 24h '24h --set Failures.ServiceHang.Repair=30m'; do "
+                             "@ campaign d.json --years 100 --json --target 'Log in=99.9%' "
+                             "--set OperatorReaction=$set | "
+                             "jq -c '[.screen.service.tone, (.warnings | length)]'; done",
+           0, "[\"good\",1]\n[\"bad\",0]\n[\"good\",1]\n");
+}
+
+Test(first_reading, server_hardware_is_not_taken_for_that_of_recording_servers)
+{
+    expect(
+        TWO_RECORDERS
+        "n() { @ campaign d.json --years 1 --json $t --set \"$1\" $2 | jq '.warnings | length'; }; "
+        "s=Failures.ServerHardware; n $s.Repair=5d; t='--target Recording=99.9%'; "
+        "n $s.Repair=5d; n $s.Observed='2 in 30 years'; "
+        "n $s.Repair=5d '--set Failures.ComputerHardware.Repair=5d'",
+        0, "0\n1\n0\n0\n");
+}
+
+Test(first_reading, a_standby_for_an_edition_without_failover_recording_has_a_warning)
+{
+    expect(INIT("--template xprotect --nodes S") "@ assess d.json --target Recording=99.99% "
+                                                 "--set 'XProtect.Product=XProtect Professional+' "
+                                                 "--years 100" WIDE,
+           1, "need XProtect Expert or Corporate");
+}
+
+Test(first_reading, weak_points_names_the_data_at_risk_without_a_target_for_it)
+{
+    expect(INIT("--template failover-pair") "@ weak-points d.json --single-only" WIDE, 0,
+           "The databases can lose 24 h of changes. Cause: Connection between the nodes lost");
+}
+
+Test(first_reading, a_met_target_for_data_says_nothing_about_an_outage)
+{
+    expect(INIT("--template xprotect --nodes S") "@ run d.json --fault 'PowerLoss S' --runs 1 "
+                                                 "--target 'Configuration=data loss 2d'" WIDE,
+           0, "The target is met. The outage of live and playback video has no target.");
+    expect(TWO_RECORDERS "@ run d.json --fault 'PowerLoss REC1' --runs 1 --target 'Log in=5m'" WIDE,
+           0, "The target is met. The outage of recording has no target.");
+}
+
+Test(first_reading, the_document_of_a_sweep_names_the_value_of_each_repair_time)
+{
+    expect(TWO_RECORDERS "@ sweep d.json --vary Failures.ServerHardware.Repair=4h,72h --years 20 "
+                         "--report r.md >o; grep -o 'hardware failure ([^|]*)' r.md",
+           0, "72h)");
+}
+
+#define ROOMS_WITH_REPLICAS                                                                        \
+    INIT("--template xprotect --sql availability-group --rooms 2 --recording-servers 6 "           \
+         "--standby-pool 2")
+
+Test(first_reading, a_review_says_that_the_other_room_lacks_standbys_too)
+{
+    expect(ROOMS_WITH_REPLICAS "@ check d.json --json | grep 'If Room . fails'", 0,
+           "recording servers. 1 more place has too few as well");
+}
+
+Test(first_reading, a_test_plan_calls_the_role_of_an_availability_group_as_windows_does)
+{
+    expect(ROOMS_WITH_REPLICAS
+           "@ assess d.json --years 10 --test-plan p.md >o; grep Get-ClusterGroup p.md >c; "
+           "grep -c \"'SQL Server'\" c; grep -o -m1 \"'AG1'\" c",
+           0, "0\n'AG1'\n");
+}
+
+Test(first_reading, weak_points_says_how_often_to_back_up)
+{
+    expect(INIT("--template failover-pair") "@ weak-points d.json --single-only "
+                                            "--target 'Configuration=data loss 1h'" WIDE,
+           1, "Back up the databases every 1 h.");
+}
+
+Test(first_reading, an_outage_that_ends_with_the_return_of_a_disk_says_so)
+{
+    expect("@ run " CS_SOURCE_DIR "/scenarios/xprotect/xp-disk-lost.json --runs 1" WIDE, 0,
+           "manual action: disk Data is available again with all its data; role");
+}
+
+Test(first_reading, a_comparison_says_how_often_an_uncertain_target_is_met)
+{
+    expect(INIT("--template xprotect --nodes S") "@ compare d.json --target 'Log in=99.9%' "
+                                                 "--with Failures.ServerHardware.Repair=4h "
+                                                 "--years 300" WIDE,
+           0, "Met, uncertain (met in ");
+}
+
+Test(first_reading, a_document_without_xprotect_does_not_cite_its_guide)
+{
+    expect(INIT("--template sql --nodes A,B") "@ run d.json --fault 'PowerLoss A' --runs 1 "
+                                              "--report r.md >o; grep -c Milestone r.md",
+           1, "0\n");
+}
+
+Test(first_reading, a_procedure_is_planned_with_more_than_one_run)
+{
+    expect("@ run " CS_SOURCE_DIR
+           "/scenarios/xprotect-configuration/xp-configuration-paused.json --json | "
+           "jq '(.recommendations[0].effect | capture(\"for (?<own>.*) .up to (?<most>.*) in "
+           "19\")) as $e | "
+           "$e.own != $e.most and (.summary.headline | contains($e.most))'",
+           0, "true");
 }
 
 Test(first_reading, a_what_if_lasts_until_its_limit_is_decided)
@@ -268,7 +386,7 @@ Test(first_reading, video_needs_a_session_at_each_workstation)
 
 Test(first_reading, a_run_without_advice_says_so)
 {
-    expect(CONTROL_ROOMS "@ run d.json --fault 'PowerLoss A1'" WIDE, 0, "No change was found");
+    expect(CONTROL_ROOMS "@ run d.json --fault 'PowerLoss A1'" WIDE, 0, "No change is recommended");
 }
 
 Test(first_reading, the_diagram_of_a_pair_has_its_direct_cable)
@@ -299,7 +417,7 @@ Test(first_reading, an_impossible_procedure_has_the_outage_of_the_real_one)
 {
     expect("@ run " CS_SOURCE_DIR "/scenarios/xprotect-configuration/xp-configuration-paused.json "
            "--report r.md >o; grep -m1 'log.in' r.md",
-           0, "recommended procedure, plan for 3");
+           0, "recommended procedure, plan for 4");
 }
 
 Test(first_reading, an_incident_begins_with_the_downtime_of_users)
@@ -342,7 +460,7 @@ Test(first_reading, a_choice_names_its_edition_and_its_rates)
 {
     expect(SMALL "@ compare d.json --architectures --years 20" WIDE
                  " | grep -o '  Express  \\|room to grow\\|rates are assumed' | uniq",
-           0, "  Express  \nroom to grow\nrates are assumed\n");
+           0, "room to grow\n  Express  \nrates are assumed\n");
 }
 
 Test(first_reading, the_better_design_can_still_miss_its_targets)

@@ -73,7 +73,8 @@ Test(true_pictures, rooms_have_their_machines_and_say_what_failed)
 Test(true_pictures, say_why_a_failover_recording_server_is_unavailable)
 {
     expect_output(RUN("xp-disk-lost") TEXTS(2), "FOREC1 Failover Waiting", true);
-    expect_output("cat texts", "Waiting: cannot take over until it reaches the Management Server",
+    expect_output("cat texts",
+                  "Waiting: the standby cannot take over until it reaches the Management Server",
                   true);
 }
 

@@ -76,9 +76,10 @@ Test(campaign_page, says_what_would_decide_about_a_target)
         sizing, "**Log-in is too close to its target of 99.9785 % to decide: 1 h 53 min of ",
         " About 1,300 more simulated years would decide.", "\n## 1 of 2 targets undecided (");
     set_target(sizing, 0, 200 * MINUTE, CS_TARGET_UNCERTAIN);
-    EXPECT_PAGE(sizing,
-                "**Log-in meets its target of 99.9619 % only if the failure rates are right.**\n\n",
-                ", and meet the target in 7 of 10 cases.", "| Met, uncertain |");
+    EXPECT_PAGE(
+        sizing,
+        "**Log-in meets its target of 99.9619 %, but not with all plausible failure rates.**\n\n",
+        ", and meet the target in 7 of 10 cases.", "| Met, uncertain |");
     set_target(sizing, 0, 400 * MINUTE, CS_TARGET_MET);
     EXPECT_PAGE(sizing,
                 "**Log-in meets its target of 99.9239 %: 1 h 53 min of downtime per year.**",

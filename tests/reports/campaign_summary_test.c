@@ -335,7 +335,7 @@ Test(campaign_summary, a_change_has_a_readable_title)
         {"Cluster.SameSubnetThreshold=40", "SameSubnetThreshold = 40"},
         {"Networks[+]={\"Name\": \"HB2\", \"Role\": 1}", "Networks with Name HB2, Role 1"},
         {"Groups[a.b=c].PreferredOwners=[]", "Groups a.b=c PreferredOwners = none"},
-        {"Failures.StorageFailure.Every=exponential(20y)", "MTBF of StorageFailure = 20 years"},
+        {"Failures.StorageFailure.Every=exponential(20y)", "MTBF of storage failure = 20 years"},
         {"RepairCrews=[{Name:A crew with a long name that nobody would want to read}]",
          "RepairCrews changed"}};
     for (size_t i = 0; i < CS_LEN(rows); i++) {

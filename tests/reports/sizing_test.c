@@ -331,7 +331,7 @@ Test(sizing, an_axis_has_the_scale_of_its_values)
     double one = place_of(svg.bytes, ">1 year<");
     double two = place_of(svg.bytes, ">2 years<");
     cr_expect_float_eq(two - one, place_of(svg.bytes, ">4 years<") - two, 0.3);
-    expect_in(&svg, "Mean time between failures (MTBF) of StorageFailure, on a logarithmic scale");
+    expect_in(&svg, "Mean time between failures (MTBF) of storage failure, on a logarithmic scale");
     cs_text_free(&svg);
     cs_arena_free(arena);
 }
@@ -451,10 +451,10 @@ Test(sizing, a_sweep_tells_where_it_stops_paying)
         {{3, 0.2, 0, 0.1}, "Values after 10 bring no significant improvement."},
         {{0.2, 0, 3, 4},
          "Up to 10, there is no significant increase in downtime; after it, there is."},
-        {{3, 2, 1, 0}, "The best value, 20, is at one end"},
-        {{0, 2, 1, 3}, "The best value, 5, is at one end"},
+        {{3, 2, 1, 0}, "SameSubnetThreshold = 20.\nHighest downtime"},
+        {{0, 2, 1, 3}, "SameSubnetThreshold = 5.\nHighest downtime"},
         {{3, 0, 2, 0.1}, "Equally good: 10; 20."},
-        {{0.3, 0, 0.2, 0.1}, "no value adds more than 48 min of downtime per year to the lowest"},
+        {{0.3, 0, 0.2, 0.1}, "no value adds more than 48 min of downtime per year"},
     };
     for (size_t row = 0; row < CS_LEN(rows); row++) {
         struct cs_arena *arena = cs_arena_new(ARENA);

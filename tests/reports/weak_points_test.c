@@ -413,7 +413,7 @@ Test(weak_report, only_the_full_report_has_every_pair_and_the_replays)
     points.n_findings = CS_LEN(many);
     const char *plain = file("a.md");
     lacks(plain, "\n| 16 | ");
-    has(plain, "The full version of this report lists");
+    has(plain, " rows)**");
     lacks(plain, "--fault");
     cover.is_full = true;
     has(file("a.md"), "--fault");

@@ -68,6 +68,8 @@ void cs_tell_way_summary(struct cs_document *document,
                                                CS_ASPECT_CAUSE};
     const struct cs_architectures *all = comparison->architectures;
     const char *notes[CS_WAY_NOTES];
+    cs_say_way_notes(document, comparison, notes);
+    cs_tell_optional(document, CS_INK_PLAIN, notes[0]);
     cs_tell_optional(document, CS_INK_PLAIN, cs_say_way_certainty(document, all));
     cs_doc_section(document, "architectures", CS_T_WAYS_TABLE);
     cs_tell_optional(document, CS_INK_PLAIN, say_targets(document, all));
@@ -76,8 +78,7 @@ void cs_tell_way_summary(struct cs_document *document,
     cs_doc_gap(document);
     tell_table(document, all, costs, CS_LEN(costs));
     cs_doc_gap(document);
-    cs_say_way_notes(document, comparison, notes);
-    for (size_t i = 0; i < CS_WAY_NOTES; i++) {
+    for (size_t i = 1; i < CS_WAY_NOTES; i++) {
         cs_tell_optional(document, i + 1 < CS_WAY_NOTES ? CS_INK_PLAIN : CS_INK_FAINT, notes[i]);
     }
     cs_tell_missed(document, &comparison->missed, comparison->designs[0]->years,

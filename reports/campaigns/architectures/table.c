@@ -104,14 +104,15 @@ static const char *patching(struct cell it)
 
 static const char *data_at_risk(struct cell it)
 {
-    const struct cs_way_loss *loss = &it.way->loss;
+    const struct cs_data_at_risk *loss = &it.way->loss;
     const char *amount = loss->most == CS_TIME_MAX ? cs_doc_fixed(it.words, CS_T_WAYS_ALL_DATA)
                          : loss->is_unknown        ? cs_doc_fixed(it.words, CS_T_IS_UNKNOWN)
-                                                   : say_time(it.words, (double)loss->most);
+                         : loss->most == 0
+                             ? cs_doc_fixed(it.words, CS_T_NONE)
+                             : CS_SAID(it.words, CS_T_WAYS_CHANGES_OF,
+                                       {"span", say_time(it.words, (double)loss->most)});
     const char *cause = cs_failure_type_title(loss->type);
-    return loss->fault == NULL || cause == NULL
-               ? amount
-               : CS_SAID(it.words, CS_T_WAYS_LOSS_AFTER, {"text", amount}, {"name", cause});
+    return loss->fault == NULL || cause == NULL ? amount : cs_say_with(it.words, amount, cause);
 }
 
 static const char *single_points(struct cell it)
@@ -140,7 +141,11 @@ static const char *price(struct cell it)
     for (size_t i = 0; i < it.all->n_ways; i++) {
         any = any || it.all->ways[i].price.text != NULL;
     }
-    const char *text = cs_say_price(it.words, &it.way->price);
+    const struct cs_price *own = &it.way->price;
+    const char *text = own->text == NULL && own->unpriced > 0
+                           ? CS_SAID(it.words, CS_T_WAYS_UNPRICED,
+                                     {"count", cs_doc_number(it.words, (size_t)own->unpriced)})
+                           : cs_say_price(it.words, own);
     return it.way->budget == CS_BUDGET_EXCEEDED
                ? cs_say_with(it.words, text, cs_doc_fixed(it.words, CS_T_WAYS_OVER_BUDGET))
            : any ? text

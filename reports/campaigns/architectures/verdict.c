@@ -352,12 +352,25 @@ static const char *say_reserve(const struct cs_document *words, const struct cs_
                                                                           : CS_T_WAYS_OPTIONAL)});
 }
 
+/* The present architecture may be chosen with a lower edition than the user planned. */
+static const char *say_edition(const struct cs_document *words, const struct cs_architectures *all)
+{
+    const struct cs_way *own = all->as_designed;
+    return !all->choice->is_present || own == NULL ||
+                   cs_same_text(own->edition, all->choice->edition)
+               ? NULL
+               : CS_SAID(words, CS_T_WAYS_LESSER_EDITION, {"edition", all->choice->edition},
+                         {"other", own->edition});
+}
+
 void cs_say_way_notes(const struct cs_document *words,
                       const struct cs_sizing_comparison *comparison,
                       const char *notes[CS_WAY_NOTES])
 {
     const struct cs_architectures *all = comparison->architectures;
-    notes[0] = cs_join(words, cs_say_way_needs(words, all->choice), " ", say_reserve(words, all));
+    notes[0] = cs_join(
+        words, cs_join(words, cs_say_way_needs(words, all->choice), " ", say_edition(words, all)),
+        " ", say_reserve(words, all));
     notes[1] = say_cautions(words, all);
     notes[2] = say_conversions(words, all);
     notes[3] = cs_arena_printf(

@@ -107,7 +107,7 @@ const char *cs_say_price(const struct cs_document *words, const struct cs_price 
 /* The free setting that the way can do without, and its saving; NULL: none matters. */
 const char *cs_say_way_reserve(const struct cs_document *words, const struct cs_way *way);
 
-/* The paragraphs below the table; those that don't apply are NULL. */
+/* What the choice needs, then the paragraphs below the table; those that don't apply are NULL. */
 enum { CS_WAY_NOTES = 4 };
 void cs_say_way_notes(const struct cs_document *words,
                       const struct cs_sizing_comparison *comparison,

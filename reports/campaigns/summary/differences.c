@@ -58,6 +58,24 @@ static const char *say_value(const struct cs_document *words, const char *value,
 }
 
 /* Adds how often a kind of failure happens or how long its repair takes, if that differs. */
+/* Whether it is the only one of several failures of its kind whose value differs. */
+static bool is_alone(const struct cs_pair *pair, const struct cs_sizing_process *process,
+                     bool lasts)
+{
+    const struct cs_sizing *first = pair->designs[0];
+    size_t count = 0, same = 0;
+    for (const struct cs_sizing_process *it = first->processes;
+         it < first->processes + first->n_processes; it++) {
+        if (strcmp(it->kind_title, process->kind_title) == 0) {
+            const struct cs_sizing_process *other = cs_sizing_failure(pair->designs[1], it->name);
+            count++;
+            same += other != NULL && cs_same_text(lasts ? it->repair : it->every,
+                                                  lasts ? other->repair : other->every);
+        }
+    }
+    return same > 0 && same + 1 == count;
+}
+
 static void add_fact(const struct cs_document *words, const struct cs_pair *pair,
                      const struct cs_sizing_process *const *sides, bool lasts, struct fact *facts,
                      size_t *count)
@@ -70,7 +88,9 @@ static void add_fact(const struct cs_document *words, const struct cs_pair *pair
     if (cs_same_text(values[0], values[1]) || (lasts && (sides[0] == NULL || sides[1] == NULL))) {
         return;
     }
-    const char *input = cs_say_input(words, kind, sides[sides[0] == NULL]->name, lasts);
+    const struct cs_sizing_process *own = sides[sides[0] == NULL];
+    const char *input = cs_say_input(words, is_alone(pair, own, lasts) ? own->title : kind,
+                                     own->name, lasts);
     struct fact fact = {.row.title = cs_doc_sentence(words, input)};
     for (size_t i = 0; i < *count; i++) {
         if (strcmp(facts[i].row.title, fact.row.title) == 0) {

@@ -8,9 +8,6 @@
 
 enum { MOST_STEPS = 10 };
 
-/* Its name promises more than it covers. */
-#define REACTION "OperatorReaction"
-
 /* ---- The verdict ---- */
 
 /* What it is at most, or is thought to be. */
@@ -98,12 +95,11 @@ static void tell_course(struct cs_document *document, const struct cs_sizing_swe
         return;
     }
     const struct cs_sizing_step *edge = &sweep->steps[at_end ? n - good : good - 1];
-    cs_doc_text(document, CS_INK_PLAIN,
-                CS_SAID(document,
-                        good == 1 ? CS_T_SIZE_PAYS_ON
-                        : at_end  ? CS_T_SIZE_STOPS_PAYING
-                                  : CS_T_SIZE_BEGINS_TO_COST,
-                        {"value", cs_sweep_value(document, sweep, edge)}));
+    if (good > 1) {
+        cs_doc_text(document, CS_INK_PLAIN,
+                    CS_SAID(document, at_end ? CS_T_SIZE_STOPS_PAYING : CS_T_SIZE_BEGINS_TO_COST,
+                            {"value", cs_sweep_value(document, sweep, edge)}));
+    }
 }
 
 bool cs_sweep_has_best(const struct cs_sizing_sweep *sweep)
@@ -351,9 +347,6 @@ const struct cs_sweep_summary *cs_summarize_sweep(const struct cs_document *word
         tell_missed(&gaps, sweep);
         cs_tell_warnings(&warnings, sizings, settings, sweep->n_steps);
         cs_tell_forced(&warnings, sizings, sweep->n_steps, false);
-        if (cs_same_text(sweep->paths[0], REACTION) || cs_same_text(sweep->paths[1], REACTION)) {
-            cs_doc_text(&warnings, CS_INK_PLAIN, cs_doc_fixed(words, CS_T_SIZE_REACTION_IS));
-        }
         select_steps(words, headline->subject, summary);
         summary->name = cs_service_label(words, headline->subject);
         add_others(words, summary);

@@ -5,6 +5,7 @@
 
 #include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/parts.h"
+#include "reports/campaigns/summary/ranges.h"
 
 enum { MOST_ROWS = 6 };
 
@@ -82,6 +83,13 @@ static void add_row(const struct cs_document *words, const struct cs_sizing *con
                                 ? cs_doc_fixed(words, CS_T_FRONT_NOT_THERE)
                                 : cs_say_standing(
                                       words, is_named ? cs_judged(service, kind) : service, kind);
+        if (service != NULL && kind == CS_SIZING_AVAILABILITY &&
+            cs_judged(service, kind)->target.result == CS_TARGET_UNCERTAIN) {
+            const char *cases = cs_say_cases(words, cs_judged(service, kind)->target.chance);
+            row.results[side] = CS_SAID(
+                words, CS_T_WAYS_WITH, {"text", row.results[side]},
+                {"detail", CS_SAID(words, CS_T_WAYS_MET_IN, {"cases", cases})});
+        }
         const char *own = row.standings[side] == CS_STANDING_NONE
                               ? row.target
                               : cs_say_demand(words, service, kind);
@@ -260,8 +268,7 @@ static void judge_values(const struct cs_document *words, const struct cs_sizing
         row->results[0] = CS_SAID(
             words, verdict_in(best, row) == CS_T_MISSED ? CS_T_SIZE_EVEN_WITH : CS_T_SIZE_WITH_EACH,
             {"result", cs_say_standing(words, service, row->kind)},
-            {"verdict", cs_doc_fixed(words, verdict_in(best, row))},
-            {"value", cs_sweep_value(words, sweep, best)});
+            {"verdict", cs_doc_fixed(words, verdict_in(best, row))});
         return;
     }
     row->results[0] = NULL;

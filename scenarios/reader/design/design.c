@@ -468,8 +468,8 @@ struct cs_design *cs_design_from_json(struct cs_reader *reader, const cJSON *roo
     cs_name_installation(d.design);
     cs_design_complete(d.design, reader->arena);
     cs_design_read_failures(reader, root, d.design);
-    cs_design_warn_of_unused(&d);
     cs_design_read_targets(reader, root, d.design);
+    cs_design_warn_of_unused(&d);
     cs_design_read_costs(reader, root, d.design);
     cs_design_read_wishes(reader, root, d.design);
     return d.design;

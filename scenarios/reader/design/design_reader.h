@@ -114,6 +114,9 @@ enum cs_type_id cs_read_resource_type(struct cs_reader *reader, const cJSON *res
  * when that has mistakes: then what they name is not looked for. */
 void cs_design_read_failures(struct cs_reader *reader, const cJSON *root, struct cs_design *design);
 
+/* The `source` of a hang's repair time, if "OperatorReaction" has made that longer. */
+extern const char cs_late_hang_source[];
+
 /* Warns of each rate and duration that doesn't apply to the completed design, but for "Failures".
  */
 void cs_design_warn_of_unused(struct cs_design_reader *d);

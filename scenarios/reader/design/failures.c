@@ -12,6 +12,8 @@
 
 enum { CREWS_MAX = 64, CREW_SIZE_MAX = 1000, DAYS = 7, DOUBT_MAX = 100 };
 
+const char cs_late_hang_source[] = "the default, and as much more as OperatorReaction is longer";
+
 static const char *const weekdays[DAYS] = {"Monday", "Tuesday",  "Wednesday", "Thursday",
                                            "Friday", "Saturday", "Sunday"};
 
@@ -130,6 +132,30 @@ static void read_crews(struct failures *f, const cJSON *root, struct cs_design *
     }
 }
 
+/* A person ends a hang. Its default time includes the default reaction, so it grows by as much as
+ * the design's operator is slower. */
+static void delay_hangs(struct cs_arena *arena, struct cs_design *design)
+{
+    const struct cs_duration usual = cs_default_reaction();
+    const cs_time delay = cs_dist_mean(&design->reaction.dist) - cs_dist_mean(&usual.dist);
+    if (design->no_reaction || delay <= 0 || design->n_hazards == 0) {
+        return;
+    }
+    struct cs_hazard *hazards = CS_COPY_ARRAY(arena, design->hazards, (size_t)design->n_hazards);
+    for (struct cs_hazard *it = hazards; it < hazards + design->n_hazards; it++) {
+        if (cs_hazard_kinds[it->kind].general == CS_HZ_SERVICE_HANG) {
+            CS_ASSERT(it->repair.dist.family == CS_DIST_TRIANGULAR);
+            it->repair.dist.a += delay;
+            it->repair.dist.b += delay;
+            it->repair.dist.c += delay;
+            it->repair.source = cs_late_hang_source;
+            it->repair_between.from += delay;
+            it->repair_between.to += delay;
+        }
+    }
+    design->hazards = hazards;
+}
+
 static void read_reaction(struct cs_reader *reader, const cJSON *item, struct cs_design *design)
 {
     struct cs_duration reaction = {0};
@@ -137,6 +163,7 @@ static void read_reaction(struct cs_reader *reader, const cJSON *item, struct cs
     if (item != NULL && cs_read_timing(reader, item, &never, NULL, &reaction) && design != NULL) {
         design->reaction = reaction;
         design->no_reaction = never;
+        delay_hangs(reader->arena, design);
     }
 }
 

@@ -2,6 +2,7 @@
  * where they do. */
 #include <string.h>
 
+#include "models/actions/hazards.h"
 #include "models/cluster/route.h"
 #include "models/placeholder.h"
 #include "models/sql/data_places.h"
@@ -102,6 +103,9 @@ static bool needs_operator(const struct cs_design *design)
                 design->infrastructure.mirror.present;
     for (int i = 0; i < design->sql.n_databases; i++) {
         does = does || design->sql.databases[i].share_on != CS_NONE;
+    }
+    for (int i = 0; i < design->n_hazards; i++) {
+        does = does || design->hazards[i].repair.source == cs_late_hang_source;
     }
     return does;
 }
@@ -264,6 +268,25 @@ static void check_object(struct cs_design_reader *d, const cJSON *object, enum c
     }
 }
 
+/* "ServerHardware" is easily taken for that of all servers. Only what was observed is. */
+static void check_recorder_hardware(struct cs_design_reader *d)
+{
+    const cJSON *all = cs_json_member(d->root, "Failures");
+    const char *own = cs_hazard_kinds[CS_HZ_COMPUTER_HARDWARE].name;
+    const cJSON *kind = cs_json_member(all, cs_hazard_kinds[CS_HZ_SERVER_HARDWARE].name);
+    const cJSON *item = cs_json_member(kind, "Every");
+    item = item == NULL ? cs_json_member(kind, "Repair") : item;
+    bool has_target = false;
+    for (int i = 0; i < d->design->n_targets; i++) {
+        has_target |= cs_client_of(d->design->targets[i].subject) == CS_CLIENT_RECORDING;
+    }
+    if (item != NULL && has_target && cs_json_member(all, own) == NULL) {
+        cs_warn(d->reader, item,
+                "This doesn't apply to recording servers, which have a target. Give %s for them.",
+                cs_quoted(d->reader, own));
+    }
+}
+
 void cs_design_warn_of_unused(struct cs_design_reader *d)
 {
     const struct cs_design *design = d->design;
@@ -275,6 +298,7 @@ void cs_design_warn_of_unused(struct cs_design_reader *d)
     if (forcing != NULL && design->forcing_delay != CS_NEVER) {
         check_value(d, forcing, FORCING, CS_SCOPES, 0);
     }
+    check_recorder_hardware(d);
     check_object(d, d->cluster, CS_SCOPE_CLUSTER, 0, design->props);
     for (int i = 0; i < design->n_nodes; i++) {
         check_object(d, d->node_items[i], CS_SCOPE_NODE, i, design->nodes[i].props);

@@ -47,12 +47,6 @@ static cs_time wait_at(const struct cs_design *design, const struct cs_hazard *h
     return cs_crew_wait(&design->crews[hazard->crew], (FIRST_MONDAY + day) * CS_DAY + of_day);
 }
 
-static int by_time(const void *a, const void *b)
-{
-    return (*(const cs_time *)a > *(const cs_time *)b) -
-           (*(const cs_time *)a < *(const cs_time *)b);
-}
-
 const struct cs_repair_draws *cs_repair_draws_of(struct cs_arena *arena,
                                                  const struct cs_design *design,
                                                  const struct cs_failure *failure)
@@ -74,7 +68,8 @@ const struct cs_repair_draws *cs_repair_draws_of(struct cs_arena *arena,
         draws->list[i] = (struct cs_response){draws->repairs[i],
                                               draws->reactions[i * REACTION_STRIDE % DRAWS]};
     }
-    qsort(draws->repairs, DRAWS, sizeof *draws->repairs, by_time); /* equal ones are identical */
+    qsort(draws->repairs, DRAWS, sizeof *draws->repairs,
+          cs_compare_times); /* equal ones are identical */
     return draws;
 }
 

@@ -35,7 +35,7 @@ Test(years_targets, are_the_headline_of_a_campaign)
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.95%' --method plain",
            "Log-in is too close to its target of 99.95 % to decide: ",
            " simulated years would decide.", "  Undecided\n");
-    EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.9%'", " only if the failure rates are ",
+    EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.9%'", ", but not with all plausible",
            "  Met, uncertain\n");
     /* the one that is missed, whatever the campaign is about */
     EXPECT("@ campaign " GUIDE YEARS
@@ -129,7 +129,7 @@ Test(years_targets, tell_designs_and_values_apart)
            "Met, uncertain: exponential(25y). Missed: exponential(1y) and exponential(5y)\n");
     EXPECT(SWEEP "99.96%' --method plain", "  Undecided: exponential(25y). Missed: ");
     EXPECT(SWEEP "99%'", "99 % (3 d 16 h)  Met, with every value\n");
-    EXPECT(SWEEP "99.999%'", "99.999 % (5 min 15 s)  Missed by ");
+    EXPECT(SWEEP "99.999%'", "99.999 % (5 min 15 s)  At best: Missed by ");
 }
 
 Test(years_targets, fit_the_first_screen)

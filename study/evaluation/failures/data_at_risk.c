@@ -1,0 +1,63 @@
+/* Finds the largest loss among the single failures of hardware. */
+#include "study/evaluation/failures/data_at_risk.h"
+
+#include "models/sql/data_places.h"
+#include "study/faults/losses.h"
+
+bool cs_is_common_cause(const struct cs_design *design, const struct cs_action_spec *step)
+{
+    if (step->verb == CS_V_FAIL_NETWORK || step->verb == CS_V_PULL_CABLE) {
+        return step->network != CS_NONE && cs_network_switches(design, step->network, NULL) > 1;
+    }
+    if (step->verb == CS_V_CUT_LINK) {
+        return cs_link_routes(design, step->domain, step->to_domain) > 1;
+    }
+    return step->verb == CS_V_FAIL_STORAGE && design->infrastructure.mirror.present;
+}
+
+/* Also if nobody knows how often. A mirrored disk has no rate because its arrays fail instead. */
+static bool can_happen(const struct cs_design *design, const struct cs_failure *failure)
+{
+    return failure->hazard != NULL ? cs_failure_rate(design, failure) > 0.0
+                                   : failure->fault.steps->verb != CS_V_FAIL_DISK ||
+                                         !design->infrastructure.mirror.present;
+}
+
+struct cs_data_at_risk cs_data_at_risk(struct cs_arena *arena, const struct cs_weak_search *search)
+{
+    const struct cs_sql *sql = &search->scenario->design->sql;
+    struct cs_service_target all = {
+        .data_loss = 1,
+        .databases = CS_NEW_ARRAY(search->arena, const char *, (size_t)sql->n_databases + 1)};
+    for (int i = 0; i < sql->n_databases; i++) {
+        if (!sql->databases[i].is_system) {
+            all.databases[all.n_databases++] = cs_arena_printf(search->arena, "database/%s",
+                                                               sql->databases[i].name);
+        }
+    }
+    const struct cs_failure_losses losses = cs_failure_losses_of(search->arena, search->catalogue,
+                                                                 &all);
+    struct cs_data_at_risk worst = {0};
+    for (size_t i = 0; i < losses.count; i++) {
+        const struct cs_failure *it = losses.list[i].failure;
+        /* Corruption is left out: it can destroy the data in every architecture. */
+        bool counts = it->fault.steps->verb != CS_V_CORRUPT_VOLUME &&
+                      can_happen(search->scenario->design, it) && it->after >= CS_AFTER_NODE &&
+                      it->after <= CS_AFTER_NETWORK &&
+                      !cs_is_common_cause(search->scenario->design, it->fault.steps);
+        bool is_unknown = cs_data_loss_after(search->scenario->design, &all, it->fault.steps,
+                                             it->fault.n_steps)
+                              .is_unknown;
+        if (counts && worst.fault == NULL && (losses.list[i].most > 0 || is_unknown)) {
+            worst = (struct cs_data_at_risk){
+                .fault = cs_arena_strdup(arena, it->fault.name),
+                .title = cs_arena_strdup(arena, it->title),
+                .type = it->after,
+                .most = losses.list[i].most,
+                .is_unknown = is_unknown,
+                .repair = cs_arena_strdup(arena,
+                                          it->after == CS_AFTER_NETWORK ? it->repair.name : NULL)};
+        }
+    }
+    return worst;
+}

@@ -1,0 +1,14 @@
+/* study/evaluation/failures/data_at_risk.h: what a design can lose of its databases, whether or not
+ * it has a target for that. */
+#ifndef CS_STUDY_DATA_AT_RISK_H
+#define CS_STUDY_DATA_AT_RISK_H
+
+#include "study/evaluation/failures/table.h"
+
+/* It needs only the search's catalogue, and no run. The texts are the arena's. */
+struct cs_data_at_risk cs_data_at_risk(struct cs_arena *arena, const struct cs_weak_search *search);
+
+/* Whether it takes both of two redundant parts at once: a common cause, and no single point. */
+bool cs_is_common_cause(const struct cs_design *design, const struct cs_action_spec *step);
+
+#endif
