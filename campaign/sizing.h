@@ -73,7 +73,7 @@ struct cs_sizing_target {
     bool is_split;
     unsigned limits, untested; /* those that there are; those that no failure with a rate meets */
     double longer_after[CS_AFTER_TYPES]; /* the parts of `longer` */
-    unsigned met_alone;                  /* exceeded limits that every single failure meets */
+    unsigned met_alone;                  /* exceeded limits that single failures clearly meet */
     cs_time data_us;                     /* most data that may be lost at once; 0: none */
     unsigned loss_after; /* 1 << t for each type of failure to which that applies; 0: all */
     double losses;       /* so often in a year more is lost */

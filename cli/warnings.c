@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cli/library.h"
+#include "models/actions/hazards.h"
 #include "study/architectures/build.h"
 
 enum { ON_SCREEN = 2 }; /* warnings on a first screen */
@@ -65,11 +66,33 @@ void cs_warnings_note(const struct cs_diags *diags)
     }
 }
 
+/* The general kind of failure of which `name` is a counterpart, if the design gives no value for
+ * it; else NULL. */
+static const char *missing_general_kind(const struct cs_design *design, const char *name)
+{
+    const int kind = cs_hazard_name_read(name).kind;
+    if (kind == CS_NONE || cs_hazard_kinds[kind].general == kind) {
+        return NULL;
+    }
+    const int general = cs_hazard_kinds[kind].general;
+    for (int i = 0; i < design->n_hazards; i++) {
+        const struct cs_hazard *it = &design->hazards[i];
+        if (it->kind != CS_NONE && cs_hazard_kinds[it->kind].general == general &&
+            (it->every.provenance != CS_PROV_ASSUMED || it->repair.provenance == CS_PROV_GIVEN)) {
+            return NULL;
+        }
+    }
+    return cs_hazard_kinds[general].name;
+}
+
 void cs_warnings_forget_used(struct cs_arena *arena, const struct cs_source *source)
 {
     struct cs_diags diags;
     cs_diags_init(&diags, arena);
-    if (noted.count == 0 || cs_source_design(arena, source, CS_NO_CHANGES, &diags) == NULL) {
+    const struct cs_design *design = noted.count == 0
+                                         ? NULL
+                                         : cs_source_design(arena, source, CS_NO_CHANGES, &diags);
+    if (design == NULL) {
         return;
     }
     const struct cs_warnings all = cs_warnings_of(arena, &diags);
@@ -84,6 +107,13 @@ void cs_warnings_forget_used(struct cs_arena *arena, const struct cs_source *sou
             kept += strcmp(noted.list[k], all.list[i]) != 0;
         }
         noted.count = kept;
+        const char *general = missing_general_kind(design, name);
+        if (general != NULL) {
+            cs_warnings_add(cs_arena_printf(arena,
+                                            "\"%s\" applies to only some architectures, and the "
+                                            "others keep their defaults. Use \"%s\" for all.",
+                                            name, general));
+        }
     }
 }
 

@@ -28,7 +28,8 @@ size_t cs_warnings_count(void);
 void cs_warnings_note(const struct cs_diags *diags);
 
 /* Forgets the warnings about values that have no effect in the source's design, but have one in
- * another architecture. The design must have an architecture. */
+ * another architecture. A rate that makes the comparison unequal gets a warning of that instead.
+ * The design must have an architecture. */
 void cs_warnings_forget_used(struct cs_arena *arena, const struct cs_source *source);
 
 /* The warning about the scenario's expectation with this place, as a line in `arena`; else NULL. A

@@ -78,4 +78,7 @@ void cs_assessment_add_totals(const struct cs_assessment_layout *layout);
  * changes, as sentences; else NULL. */
 const char *cs_say_recording_risk(const struct cs_assessment_layout *layout);
 
+/* The same for data that a single failure destroys, unless a target limits that. */
+const char *cs_say_data_risk(const struct cs_assessment_layout *layout);
+
 #endif

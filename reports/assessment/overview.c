@@ -101,6 +101,7 @@ void cs_assessment_add_overview(const struct cs_assessment_layout *layout)
                      needs_causes || !document->is_screen ? summary->remaining : NULL);
     cs_tell_optional(document, CS_INK_PLAIN,
                      document->is_screen ? NULL : cs_say_recording_risk(layout));
+    cs_tell_optional(document, CS_INK_PLAIN, document->is_screen ? NULL : cs_say_data_risk(layout));
     cs_tell_optional(document, CS_INK_PLAIN, summary->operators);
     cs_tell_optional(document, CS_INK_PLAIN,
                      cs_is_met_uncertainly(summary->assessment) ? NULL : summary->robustness);

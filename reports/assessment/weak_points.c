@@ -40,6 +40,13 @@ const char *cs_say_recording_risk(const struct cs_assessment_layout *layout)
     return NULL;
 }
 
+const char *cs_say_data_risk(const struct cs_assessment_layout *layout)
+{
+    return layout->summary->designs[CS_AFTER]->points == NULL
+               ? NULL
+               : summarize(layout, CS_AFTER)->data_at_risk;
+}
+
 /* The lists share a table, so that their columns line up. Each begins with a row for its title. */
 static void add_list(struct cs_document *document, const struct cs_weak_list *list,
                      const char *title, size_t most)

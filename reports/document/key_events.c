@@ -244,8 +244,9 @@ static void add_services(struct teller *teller)
                 add(teller, CS_EVENT_OUTAGE, outage->began, served);
             }
             bool is_last = cs_is_last_to_end(&services->harms, outage);
-            /* Of several takeovers all are counted; a single one is told by what it ends. */
-            bool takes_over = is_takeover(teller, i, j) && (takeovers > 1 || !(is_last || is_told));
+            /* Of several takeovers all are counted; a single one that ends everything is not told.
+             */
+            bool takes_over = is_takeover(teller, i, j) && (takeovers > 1 || !is_last);
             if (takes_over) {
                 add(teller, CS_EVENT_TAKEOVER, outage->ended, NULL);
             }

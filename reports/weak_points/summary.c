@@ -581,6 +581,9 @@ static void select_data_at_risk(struct cs_weak_summary *summary)
         {"data", is_all ? fixed(summary, CS_T_ALL_DATA)
                         : CS_WEAK_SAY(words, CS_T_WAYS_CHANGES_OF,
                                       {"span", cs_weak_span(words, it->most)})});
+    if (it->repair != NULL) {
+        summary->data_at_risk = fixed(summary, CS_T_WAYS_SPLIT);
+    }
 }
 
 static void select_errors(struct cs_weak_summary *summary)

@@ -232,6 +232,7 @@ static void check_pool(struct cs_checking *c, const struct cs_recorders *all)
     int worst_count = 0;
     int worst_replaced = 0;
     int n_short = 0;
+    int others[2] = {CS_NONE, CS_NONE}; /* the first two that are short of standbys */
     for (int d = 0; d < places->n_domains; d++) {
         int count = 0;
         int replaced = count_replaced(all, d, &count);
@@ -239,6 +240,9 @@ static void check_pool(struct cs_checking *c, const struct cs_recorders *all)
             cs_applies(c, CS_K_XP_POOL);
         }
         const bool is_short = replaced < count && (replaced > 0 || has_whole_pool(all, d, count));
+        if (is_short && n_short < 2) {
+            others[n_short] = d;
+        }
         n_short += is_short;
         if (is_short && count - replaced > worst_count - worst_replaced) {
             worst = d;
@@ -248,8 +252,9 @@ static void check_pool(struct cs_checking *c, const struct cs_recorders *all)
     }
     const char *more = n_short < 2
                            ? ""
-                           : cs_arena_printf(c->arena, ". %d more %s too few as well", n_short - 1,
-                                             n_short == 2 ? "place has" : "places have");
+                           : cs_arena_printf(c->arena, ". The risk also exists for %s%s",
+                                             places->domains[others[others[0] == worst]].name,
+                                             n_short > 2 ? " and others" : "");
     if (worst != CS_NONE && worst_count == 1) {
         cs_find(c, CS_K_XP_POOL, cs_place_of(c->xprotect, "Components"),
                 "If %s fails, no failover recording server outside it can replace its recording "

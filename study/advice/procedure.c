@@ -93,9 +93,19 @@ static bool has_worked(const struct cs_story *story, const struct cs_outages *ou
     return true;
 }
 
-/* The downtime to plan for: the upper end of the range that a run has. */
+static cs_time longest_downtime(const struct cs_outages *outages)
+{
+    cs_time most = 0;
+    for (const struct cs_served *it = outages->served; it < outages->served + outages->count;
+         it++) {
+        most = it->kind == CS_SERVED_CLIENT && it->total > most ? it->total : most;
+    }
+    return most;
+}
+
+/* The downtime to plan for: the upper end of the range of the service that is down longest. */
 static cs_time planned_downtime(struct cs_arena *arena, const struct cs_scenario *scenario,
-                                struct cs_run_options options, const char *service)
+                                struct cs_run_options options)
 {
     enum { RUNS = 100, ABOVE = 5 };
     const struct cs_replications all = cs_replications_of(arena, scenario, options);
@@ -104,7 +114,7 @@ static cs_time planned_downtime(struct cs_arena *arena, const struct cs_scenario
         struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
         const struct cs_story *story = cs_story_new(scratch,
                                                     cs_replication_trace(scratch, &all, i));
-        totals[i] = cs_served_find(cs_outages_of_users(story), service)->total;
+        totals[i] = longest_downtime(cs_outages_of_users(story));
         cs_arena_free(scratch);
     }
     qsort(totals, RUNS, sizeof *totals, cs_compare_times);
@@ -142,7 +152,7 @@ bool cs_advise_procedure(const struct cs_advised_run *run, const struct cs_evide
     advice->service = log_in->told->id;
     advice->before = log_in->total;
     advice->after = cs_served_find(outages, log_in->told->id)->total;
-    const cs_time planned = planned_downtime(e->arena, scenario, run->options, advice->service);
+    const cs_time planned = planned_downtime(e->arena, scenario, run->options);
     advice->planned = planned > advice->after ? planned : advice->after;
     advice->effect = CS_FILLED(e->arena, cs_advice_language(), CS_T_PROCEDURE_EFFECT,
                                {"span", cs_advice_span(story, advice->after)},

@@ -62,7 +62,7 @@ struct cs_advice {
      * The same in all of a run's list. Of a campaign, the id of a subject: "client/Recording". */
     const char *service;
     cs_time before, after; /* its total downtime in the run (campaign: a year) */
-    cs_time planned;       /* of a procedure: the downtime that 19 of 20 runs stay within */
+    cs_time planned;       /* of a procedure: no service has more in 19 of 20 runs */
     cs_time saved;         /* the same for all services or roles together */
     size_t fixes;          /* so many missed targets are met */
     bool overlaps;         /* a campaign with it exceeds a limit, but only when failures overlap */

@@ -83,7 +83,7 @@ static void explain(const struct cs_weak_search *search, const struct cs_class_m
             if ((types >> type & 1) != 0) {
                 const struct cs_single_standing it = cs_stand_after(
                     search->arena, search, &subject, type, cs_outage_limit(target, type));
-                is_met = is_met && it.result != CS_TARGET_MISSED;
+                is_met = is_met && it.result != CS_TARGET_MISSED && !it.is_narrow;
                 misses += it.misses;
             }
         }

@@ -93,7 +93,16 @@ Test(first_reading, a_standby_for_an_edition_without_failover_recording_has_a_wa
 Test(first_reading, weak_points_names_the_data_at_risk_without_a_target_for_it)
 {
     expect(INIT("--template failover-pair") "@ weak-points d.json --single-only" WIDE, 0,
-           "The databases can lose 24 h of changes. Cause: Connection between the nodes lost");
+           "the changes of one are then lost. A heartbeat cable");
+    expect(INIT("--template xprotect --nodes S") "@ weak-points d.json --single-only" WIDE, 0,
+           "The databases can lose 24 h of changes. Cause: ");
+}
+
+Test(first_reading, an_assessment_names_a_split_brain_among_the_remaining_risks)
+{
+    expect(INIT("--template failover-pair") "@ assess d.json --years 20 --target 'Log in=99%' "
+                                            "--report r.md >o; grep -A9 '^## Remaining' r.md",
+           0, "two servers can lead at once");
 }
 
 Test(first_reading, a_met_target_for_data_says_nothing_about_an_outage)
@@ -119,7 +128,7 @@ Test(first_reading, the_document_of_a_sweep_names_the_value_of_each_repair_time)
 Test(first_reading, a_review_says_that_the_other_room_lacks_standbys_too)
 {
     expect(ROOMS_WITH_REPLICAS "@ check d.json --json | grep 'If Room . fails'", 0,
-           "recording servers. 1 more place has too few as well");
+           "recording servers. The risk also exists for Room B");
 }
 
 Test(first_reading, a_test_plan_calls_the_role_of_an_availability_group_as_windows_does)
@@ -158,12 +167,56 @@ Test(first_reading, a_document_without_xprotect_does_not_cite_its_guide)
            1, "0\n");
 }
 
+Test(first_reading, a_rate_for_only_some_architectures_has_a_warning)
+{
+    expect(INIT("--template xprotect") "for more in '' '--set Failures.ServerHardware.Repair=2d'; "
+                                       "do @ compare d.json --architectures --years 10 $more "
+                                       "--set Failures.HostFailure.Repair=2d" WIDE
+                                       " 2>&1 | grep -c 'only some architectures'; done",
+           1, "1\n0\n");
+}
+
+Test(first_reading, overlaps_are_not_blamed_if_a_single_failure_comes_close_to_the_limit)
+{
+    expect(
+        INIT("--template xprotect --nodes SRV --hosts 2 --hypervisor-ha") "@ campaign d.json "
+                                                                          "--target 'Log in=server "
+                                                                          "5m' --years 1000" WIDE
+                                                                          " | head -1",
+        0, " years.\n");
+}
+
+Test(first_reading, a_sweep_counts_the_failure_rates_of_one_design)
+{
+    expect(TWO_RECORDERS "for c in campaign 'sweep --vary OperatorReaction=5m,9m'; do "
+                         "@ $c d.json --years 5 --set 'Failures.ServerHardware.Every=9y'" WIDE
+                         " | grep -o '[0-9]* of [0-9]* failure rates'; done | uniq -c",
+           0, " 2 ");
+}
+
+Test(first_reading, a_server_that_was_replaced_is_not_called_available)
+{
+    expect(INIT("--template xprotect --recording-servers 2 --standby-pool 1") "@ run d.json "
+                                                                              "--fault 'PowerLoss "
+                                                                              "REC2' --runs 1" WIDE,
+           0, "FOREC1 takes over from REC2.");
+}
+
+Test(first_reading, a_choice_of_architecture_gives_the_downtime_that_a_target_allows)
+{
+    expect(
+        INIT("--template xprotect --nodes S --target 'Log in=99.96%'") "@ compare d.json "
+                                                                       "--architectures --years 10 "
+                                                                       "--report r.md >o; sed "
+                                                                       "'s/\\xc2\\xa0/ /g' r.md",
+        0, "(99.96 %: 3 h 30 min)");
+}
+
 Test(first_reading, a_procedure_is_planned_with_more_than_one_run)
 {
-    expect("@ run " CS_SOURCE_DIR
-           "/scenarios/xprotect-configuration/xp-configuration-paused.json --json | "
-           "jq '(.recommendations[0].effect | capture(\"for (?<own>.*) .up to (?<most>.*) in "
-           "19\")) as $e | "
+    expect("@ run " CS_SOURCE_DIR "/scenarios/xprotect-configuration/xp-configuration-paused.json "
+           "--json | jq '(.recommendations[0].effect | "
+           "capture(\"for (?<own>[^.]*).*within (?<most>.*)\")) as $e | "
            "$e.own != $e.most and (.summary.headline | contains($e.most))'",
            0, "true");
 }
@@ -416,8 +469,8 @@ Test(first_reading, a_failure_of_sql_server_is_one_cause_in_all_architectures)
 Test(first_reading, an_impossible_procedure_has_the_outage_of_the_real_one)
 {
     expect("@ run " CS_SOURCE_DIR "/scenarios/xprotect-configuration/xp-configuration-paused.json "
-           "--report r.md >o; grep -m1 'log.in' r.md",
-           0, "recommended procedure, plan for 4");
+           "--report r.md >o; grep -m1 'downtime\\|log.in' r.md",
+           0, "recommended procedure, plan for 5");
 }
 
 Test(first_reading, an_incident_begins_with_the_downtime_of_users)

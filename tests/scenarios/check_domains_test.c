@@ -72,7 +72,7 @@ static const struct {
      "airport",
      {STANDBY(2) "=null"},
      "If Room B fails, the failover recording servers outside it can replace 3 of its 20 "
-     "recording servers. 1 more place has too few as well\n"},
+     "recording servers. The risk also exists for Room A\n"},
     {CS_K_XP_POOL, /* REC2 must leave the first standby to REC4, and two are for REC6 alone */
      "airport",
      {STANDBY(2) ".StandsInFor=[Recording Server REC2,Recording Server REC4]",
@@ -80,7 +80,7 @@ static const struct {
       STANDBY(6) ".StandsInFor=Recording Server REC6",
       STANDBY(8) ".StandsInFor=Recording Server REC6"},
      "If Room B fails, the failover recording servers outside it can replace 3 of its 20 "
-     "recording servers. 1 more place has too few as well\n"},
+     "recording servers. The risk also exists for Room A\n"},
     {CS_K_XP_STANDBY_DOMAIN, /* the pool in the other room protects it, too */
      "airport",
      {STANDBY(2) ".StandsInFor=Recording Server REC1"},

@@ -110,7 +110,12 @@ static void tell_targets(struct cs_document *document, const struct cs_architect
                        cs_doc_fixed(document, CS_T_WAYS_TARGETS_ARE));
     cs_doc_table(document, NULL, columns, count + 1);
     for (size_t g = 0; g < all->n_goals; g++) {
-        cs_tell_cell(document, cs_say_way_goal(document, all->subjects, &all->goals[g]));
+        struct cs_goal goal = all->goals[g];
+        if (goal.kind == CS_GOAL_AVAILABILITY) {
+            goal.text = cs_join(document, goal.text, ": ",
+                                cs_say_span(document->arena, (double)goal.allowed));
+        }
+        cs_tell_cell(document, cs_say_way_goal(document, all->subjects, &goal));
         for (size_t i = 0; i < count; i++) {
             const struct cs_way *way = cs_way_shown(all, i);
             cs_tell_way_standing(document, &all->goals[g], &way->standings[g],

@@ -245,24 +245,32 @@ const char *cs_say_unit(const struct cs_document *words, const struct cs_sizing 
                         cs_has_planned(sizings, count) ? CS_T_FRONT_PLANNED : CS_T_FRONT_UNPLANNED);
 }
 
-/* How many of the failures that can happen have a rate that nobody knows. */
+/* How many of the failures that can happen have a rate that nobody knows, in the design that has
+ * the most given rates. */
 static const char *say_rates(const struct cs_document *words,
                              const struct cs_sizing *const *sizings, size_t count)
 {
     size_t assumed = 0, total = 0;
+    bool any_given = false;
     for (size_t i = 0; i < count; i++) {
+        size_t own = 0, given = 0;
         for (size_t j = 0; j < sizings[i]->n_processes; j++) {
             const struct cs_sizing_process *process = &sizings[i]->processes[j];
-            bool happens = cs_has_rate(process);
-            total += happens;
-            assumed += happens && cs_sizing_is_assumed(process->provenance);
+            own += cs_has_rate(process);
+            given += cs_has_rate(process) && !cs_sizing_is_assumed(process->provenance);
+        }
+        any_given |= given > 0;
+        if (given < own && (assumed == 0 || given > total - assumed)) {
+            assumed = own - given;
+            total = own;
         }
     }
-    return assumed == 0       ? cs_doc_fixed(words, CS_T_FRONT_RATES_KNOWN)
-           : assumed == total ? cs_doc_fixed(words, CS_T_FRONT_RATES_ASSUMED)
-                              : CS_SAID(words, CS_T_FRONT_RATES_SOME,
-                                        {"count", cs_say_whole(words->arena, assumed)},
-                                        {"total", cs_say_whole(words->arena, total)});
+    return assumed == 0 ? cs_doc_fixed(words, CS_T_FRONT_RATES_KNOWN)
+           : assumed == total && !any_given
+               ? cs_doc_fixed(words, CS_T_FRONT_RATES_ASSUMED)
+               : CS_SAID(words, CS_T_FRONT_RATES_SOME,
+                         {"count", cs_say_whole(words->arena, assumed)},
+                         {"total", cs_say_whole(words->arena, total)});
 }
 
 const char *cs_say_basis(const struct cs_document *words, const struct cs_sizing *const *sizings,
