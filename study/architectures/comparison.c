@@ -68,7 +68,7 @@ static bool complete(struct cs_arena *arena, struct cs_found_way *it,
     way->causes = cs_causes_of_service(arena, evaluation->scenario->design, evaluation->sizing,
                                        way->service);
     name_controller(arena, evaluation->scenario->design, way->causes);
-    way->method = cs_method_option(evaluation);
+    way->method = evaluation->method;
     way->sizing = evaluation->sizing;
     struct cs_workers own = request->plan.workers;
     own.memo = cs_memo_for(evaluation->memo, "way %" PRIx64, cs_hash_text(way->service->subject));

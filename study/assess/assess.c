@@ -191,7 +191,7 @@ static bool examine(const struct cs_search *search, const struct cs_confirmed *d
         .points = wants_weak_points ? weak_points_of(search, design) : NULL,
         .by_service = judge_services(search, it),
         .review = cs_source_review(search->arena, search->upgrades->source, design->changes, NULL),
-        .method = cs_method_option(it),
+        .method = it->method,
         .n_missed = it->table == NULL ? 0 : cs_count_missed(it->table)};
     return examined->by_service != NULL && (examined->points != NULL || !wants_weak_points);
 }

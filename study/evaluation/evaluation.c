@@ -3,6 +3,7 @@
 
 #include "study/evaluation/failures/screen.h"
 #include "study/evaluation/remembered.h"
+#include "study/faults/unrated.h"
 
 enum {
     LONG_YEARS = 10, /* of a replication, if there are enough for LEAST_REPLICATIONS */
@@ -13,6 +14,15 @@ enum {
     /* Of one campaign: limits that are the same on every machine. */
     EVENTS_FEW = 2000000, /* so many are also spent on a figure that decides nothing */
     EVENTS_MOST = 10000000
+};
+
+/* What a confirmation keeps of its campaign. The counts are freed: they grow with services times
+ * causes. */
+struct cs_kept_years {
+    struct cs_arena *arena;
+    const struct cs_campaign *campaign;
+    struct cs_sizing *sizing;
+    bool is_full;
 };
 
 /* Added to the user's seed, so that a confirmation meets other failures than the search. */
@@ -32,9 +42,9 @@ struct cs_plan_of_years cs_plan_for_years(uint64_t years, uint64_t seed, struct 
 /* ---- Years ---- */
 
 /* `years` is zeroed, or a shorter campaign to extend. NULL: the user interrupted it. */
-static const struct cs_sizing *run_years(struct cs_arena *arena, const struct cs_scenario *scenario,
-                                         struct cs_plan_of_years plan, struct cs_memo memo,
-                                         struct cs_years *years)
+static struct cs_sizing *run_years(struct cs_arena *arena, const struct cs_scenario *scenario,
+                                   struct cs_plan_of_years plan, struct cs_memo memo,
+                                   struct cs_years *years)
 {
     const struct cs_years shorter = *years;
     cs_plan_of_years_fit(&plan, scenario);
@@ -50,7 +60,7 @@ static const struct cs_sizing *run_years(struct cs_arena *arena, const struct cs
         cs_years_keep(memo, years);
     }
     years->tally->has_other_limits = memo.key != 0; /* the table judges the present ones */
-    return cs_campaign_size(arena, years->campaign, years->tally, false);
+    return cs_years_figures(years);
 }
 
 /* With CS_FEW_YEARS it has other random numbers than the user's. NULL: it was interrupted. */
@@ -118,31 +128,35 @@ static bool confirm_years(struct cs_arena *arena, const struct cs_evaluator *eva
         plan.options.method = cs_first_method(&plan);
         plan.is_method_given = true;
     }
+    it->method = plan.is_method_given ? cs_method_names[plan.options.method] : NULL;
+    it->years = CS_NEW(arena, struct cs_kept_years);
+    plan.tallies = cs_arena_new(CS_MEMORY_MOST);
+    struct cs_years years = {0};
     do {
-        it->sizing = run_years(arena, scenario, plan, it->memo, &it->years);
-        if (it->sizing == NULL) {
-            return false;
+        struct cs_sizing *sizing = run_years(arena, scenario, plan, it->memo, &years);
+        *it->years = (struct cs_kept_years){arena, years.campaign, sizing, false};
+        it->sizing = sizing;
+        if (sizing == NULL) {
+            break;
         }
         set_downtime(arena, &evaluator->goals,
-                     cs_causes_of(arena, &evaluator->goals, scenario->design, it->sizing), it);
+                     cs_causes_of(arena, &evaluator->goals, scenario->design, sizing), it);
         plan.replications *= MORE;
     } while (needs_more_years(evaluator, it));
-    return true;
+    cs_arena_free(plan.tallies);
+    return it->sizing != NULL;
 }
 
 struct cs_sizing *cs_full_sizing(const struct cs_evaluation *evaluation)
 {
-    bool agree = true; /* the result marks the services for which it doesn't */
-    if (*evaluation->full == NULL) {
-        *evaluation->full = cs_years_result(&evaluation->years, &agree);
+    struct cs_kept_years *it = evaluation->years;
+    if (!it->is_full) {
+        cs_sizing_add_left_out(it->arena, it->campaign->scenario->design, it->sizing);
+        const bool agrees = cs_years_judge(it->arena, it->campaign, evaluation->memo, it->sizing);
+        (void)agrees; /* the sizing marks the services for which the cross-check doesn't */
+        it->is_full = true;
     }
-    return *evaluation->full;
-}
-
-const char *cs_method_option(const struct cs_evaluation *evaluation)
-{
-    const struct cs_plan_of_years *plan = evaluation->years.plan;
-    return plan->is_method_given ? cs_method_names[plan->options.method] : NULL;
+    return it->sizing;
 }
 
 /* ---- The evaluation ---- */
@@ -210,7 +224,6 @@ const struct cs_evaluation *cs_evaluate(struct cs_arena *arena,
     const struct cs_goals *goals = &evaluator->goals;
     struct order order = {arena, evaluator, source, changes, effort, *workers, false};
     struct cs_evaluation *it = CS_NEW(arena, struct cs_evaluation);
-    it->full = CS_NEW(arena, struct cs_sizing *);
     it->judged = cs_judged_new(arena, goals);
     const struct cs_memo memo = cs_memo_with_changes(workers->memo, changes);
     it->memo = memo;

@@ -46,9 +46,9 @@ struct cs_evaluation {
     const struct cs_scenario *scenario; /* for single failures, with the seed */
     const struct cs_weak_search *table; /* of the failures that have a limit; NULL: none has */
     /* Only after CS_BY_YEARS. */
-    struct cs_years years;
-    const struct cs_sizing *sizing; /* without the plausible cases */
-    struct cs_sizing **full;        /* for cs_full_sizing */
+    const struct cs_sizing *sizing; /* cs_full_sizing adds its verdicts and plausible cases */
+    const char *method; /* that --method of `campaign` needs to repeat it; NULL: the default */
+    struct cs_kept_years *years;
 };
 
 /* The source's design with the changes, which must load. The result is the arena's; NULL when the
@@ -65,8 +65,5 @@ const struct cs_sizing *cs_plain_years(struct cs_arena *arena, const struct cs_s
 
 /* The whole result of its years, in their arena, with the plausible cases. It is made once. */
 struct cs_sizing *cs_full_sizing(const struct cs_evaluation *evaluation);
-
-/* The value of --method with which `campaign` repeats the years; NULL: it needs none. */
-const char *cs_method_option(const struct cs_evaluation *evaluation);
 
 #endif

@@ -73,7 +73,8 @@ void cs_years_begin(struct cs_years *years, struct cs_arena *arena,
     set_method(years, cs_first_method(plan));
     years->headline = cs_campaign_headline(years->campaign);
     years->subject = cs_campaign_subject(years->campaign);
-    years->tally = cs_campaign_tally(arena, years->campaign);
+    years->tally = cs_campaign_tally(plan->tallies != NULL ? plan->tallies : arena,
+                                     years->campaign);
     uint64_t room = plan->followed < plan->replications ? plan->followed : plan->replications;
     years->followed = (struct cs_followed){.service = cs_campaign_whole(years->campaign),
                                            .each = CS_NEW_ARRAY(arena, cs_wide, (size_t)room + 1),
@@ -498,19 +499,27 @@ static const char *say_version(const struct cs_years *years)
                            version);
 }
 
+struct cs_sizing *cs_years_figures(const struct cs_years *years)
+{
+    bool partial = years->interrupted || (years->is_foreign && cs_years_is_incomplete(years));
+    struct cs_sizing *sizing = cs_campaign_size(years->arena, years->campaign, years->tally,
+                                                partial);
+    if (years->plan->precision_ppm != 0 && !years->interrupted) {
+        sizing->missed = cs_campaign_missed(years->campaign, years->tally, years->subject,
+                                            years->plan->precision_ppm);
+    }
+    sizing->reason = cs_reason_of_method(years->arena, years->plan, years->campaign, years->tally,
+                                         years->part.seen);
+    return sizing;
+}
+
 struct cs_sizing *cs_years_result(const struct cs_years *years, bool *agree)
 {
     if (years->tally->replications == 0) {
         return NULL;
     }
-    bool partial = years->interrupted || (years->is_foreign && cs_years_is_incomplete(years));
-    struct cs_sizing *sizing = cs_campaign_size(years->arena, years->campaign, years->tally,
-                                                partial);
+    struct cs_sizing *sizing = cs_years_figures(years);
     cs_sizing_add_left_out(years->arena, years->campaign->scenario->design, sizing);
-    if (years->plan->precision_ppm != 0 && !years->interrupted) {
-        sizing->missed = cs_campaign_missed(years->campaign, years->tally, years->subject,
-                                            years->plan->precision_ppm);
-    }
     if (years->is_foreign) { /* what this version thinks of it says nothing about that one */
         sizing->version = say_version(years);
         sizing->n_worst = 0;
@@ -523,7 +532,5 @@ struct cs_sizing *cs_years_result(const struct cs_years *years, bool *agree)
     } else {
         *agree = cs_years_judge(years->arena, years->campaign, years->plan->workers.memo, sizing);
     }
-    sizing->reason = cs_reason_of_method(years->arena, years->plan, years->campaign, years->tally,
-                                         years->part.seen);
     return sizing;
 }

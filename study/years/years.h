@@ -27,6 +27,7 @@ struct cs_plan_of_years {
     const char *checkpoint; /* for the caller: the file to save it in, and to resume from; NULL */
     const char *part;       /* for the caller: the file to write the shard to; NULL */
     uint64_t followed;      /* so many replications are remembered one by one, to be compared */
+    struct cs_arena *tallies; /* for counts that are freed before the result; may be NULL */
 };
 
 /* Makes the warm-up long enough for the design, too, unless it was given. Designs that are compared
@@ -80,7 +81,10 @@ void cs_years_run_range(struct cs_years *years, uint64_t first, uint64_t count);
 bool cs_years_is_enough(const struct cs_years *years);
 uint64_t cs_years_next_look(uint64_t replications);
 
-/* The result; NULL if no replication is complete. *agree becomes false when the analytic
+/* The part of the result that follows from the counts. It doesn't refer to them. */
+struct cs_sizing *cs_years_figures(const struct cs_years *years);
+
+/* The whole result; NULL if no replication is complete. *agree becomes false when the analytic
  * cross-check (campaign/opinion.h) disagrees. */
 struct cs_sizing *cs_years_result(const struct cs_years *years, bool *agree);
 
