@@ -191,10 +191,11 @@ bool cs_is_missed_by_overlaps(const struct cs_sizing_service *service,
            (cs_judged(service, kind)->target.met_alone >> cs_type_of_kind(kind) & 1) != 0;
 }
 
-bool cs_wins_any_target(const struct cs_sizing_service *own, const struct cs_sizing_service *rival)
+bool cs_wins_any_target(const struct cs_sizing_service *own, const struct cs_sizing_service *rival,
+                        enum cs_sizing_target_kind from)
 {
     bool wins = false;
-    for (enum cs_sizing_target_kind kind = 0; kind < CS_SIZING_TARGET_KINDS; kind++) {
+    for (enum cs_sizing_target_kind kind = from; kind < CS_SIZING_TARGET_KINDS; kind++) {
         wins |= cs_wins_target(own, rival, kind);
     }
     return wins;
@@ -204,8 +205,8 @@ bool cs_wins_target(const struct cs_sizing_service *own, const struct cs_sizing_
                     enum cs_sizing_target_kind kind)
 {
     return cs_target_standing(rival, kind) == CS_STANDING_MISSED &&
-           (cs_is_met(cs_target_standing(own, kind)) ||
-            (cs_is_missed_by_overlaps(own, kind) && !cs_is_missed_by_overlaps(rival, kind)));
+           !cs_is_missed_by_overlaps(rival, kind) &&
+           (cs_is_met(cs_target_standing(own, kind)) || cs_is_missed_by_overlaps(own, kind));
 }
 
 enum cs_sizing_standing cs_worst_standing(const struct cs_sizing_service *service)

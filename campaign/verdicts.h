@@ -69,10 +69,13 @@ double cs_allowed_downtime(const struct cs_sizing_service *service);
 bool cs_is_missed_by_overlaps(const struct cs_sizing_service *service,
                               enum cs_sizing_target_kind kind);
 
-/* Whether `own` meets a target that `rival` misses: always, or after single failures. Either may be
- * NULL. */
+/* Whether `own` meets a target that `rival` misses. As in an assessment, a limit counts after
+ * single failures: whether a rare overlap occurs in a campaign is chance. Either may be NULL. */
 bool cs_wins_target(const struct cs_sizing_service *own, const struct cs_sizing_service *rival,
                     enum cs_sizing_target_kind kind);
-bool cs_wins_any_target(const struct cs_sizing_service *own, const struct cs_sizing_service *rival);
+
+/* The same for any kind from this one on. */
+bool cs_wins_any_target(const struct cs_sizing_service *own, const struct cs_sizing_service *rival,
+                        enum cs_sizing_target_kind from);
 
 #endif

@@ -141,6 +141,27 @@ const char *cs_price_text(struct cs_arena *arena, const struct cs_change_cost *l
                                               (int)(cents % 100), like->after);
 }
 
+static bool has_currency(const struct cs_change_cost *cost)
+{
+    return cost->before[0] != '\0' || cost->after[0] != '\0';
+}
+
+bool cs_has_multiplier(struct cs_arena *arena, const struct cs_change_cost *cost)
+{
+    const char *after = cost->after + strspn(cost->after, " ");
+    const char *word = cs_arena_text(arena, after, strcspn(after, " ."));
+    return cs_same_name(word, "k") || cs_same_name(word, "m") || cs_same_name(word, "mio");
+}
+
+const char *cs_design_price_text(struct cs_arena *arena, const struct cs_design *design,
+                                 const struct cs_change_cost *like, int64_t cents)
+{
+    for (int i = 0; i < design->n_costs && !has_currency(like); i++) {
+        like = cs_has_multiplier(arena, &design->costs[i]) ? like : &design->costs[i];
+    }
+    return cs_price_text(arena, like, cents);
+}
+
 void cs_advice_add_price(struct cs_arena *arena, const struct cs_design *design,
                          const struct cs_candidate *candidate, enum cs_fixed_text text,
                          struct cs_advice *advice)
@@ -152,12 +173,13 @@ void cs_advice_add_price(struct cs_arena *arena, const struct cs_design *design,
     if (cost != NULL && advice->cents > 0) {
         int64_t each = advice->cents / (minutes < 1 ? 1 : minutes);
         each = each < LARGE ? each : (each + 50) / 100 * 100;
-        const char *price = advice->cents == cost->cents ? cost->text : advice->price;
+        const char *price = advice->cents == cost->cents && has_currency(cost) ? cost->text
+                                                                               : advice->price;
         if (candidate->includes != NULL && (quote.own == NULL || quote.included == NULL)) {
             price = CS_FILLED(arena, cs_advice_language(), CS_T_ADVICE_AT_LEAST, {"cost", price});
         }
         advice->drawback = CS_FILLED(arena, cs_advice_language(), text,
                                      {"drawback", advice->drawback}, {"cost", price},
-                                     {"each", cs_price_text(arena, cost, each)});
+                                     {"each", cs_design_price_text(arena, design, cost, each)});
     }
 }

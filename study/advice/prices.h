@@ -32,8 +32,15 @@ const struct cs_change_cost *cs_quote_currency(struct cs_quote quote,
 bool cs_is_cheaper(const struct cs_design *design, const struct cs_candidate *left,
                    const struct cs_candidate *right);
 
+/* "6.5k", "2 M EUR" */
+bool cs_has_multiplier(struct cs_arena *arena, const struct cs_change_cost *cost);
+
 /* "EUR 12,500", in the currency of `like`. */
 const char *cs_price_text(struct cs_arena *arena, const struct cs_change_cost *like, int64_t cents);
+
+/* The same; if `like` has no currency, in that of the design's other costs. */
+const char *cs_design_price_text(struct cs_arena *arena, const struct cs_design *design,
+                                 const struct cs_change_cost *like, int64_t cents);
 
 /* If the candidate has a price, adds that and the cost of each saved minute to the drawback of its
  * recommendation. `text` is CS_T_ADVICE_COST or CS_T_ADVICE_COST_YEAR. */

@@ -159,8 +159,9 @@ void cs_advice_check_budget(struct cs_arena *arena, const struct cs_design *desi
     bool is_known = cs_amount_read(arena, budget.text, &budget) ||
                     (budget.after != NULL && strpbrk(budget.after, "0123456789") == NULL); /* 0 */
     if (is_known && advice->cents > budget.cents) {
-        advice->drawback = CS_FILLED(arena, cs_advice_language(), CS_T_ADVICE_OVER_BUDGET,
-                                     {"drawback", advice->drawback}, {"budget", budget.text});
+        advice->drawback = CS_FILLED(
+            arena, cs_advice_language(), CS_T_ADVICE_OVER_BUDGET, {"drawback", advice->drawback},
+            {"budget", cs_design_price_text(arena, design, &budget, budget.cents)});
     }
 }
 

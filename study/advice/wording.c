@@ -72,7 +72,7 @@ struct cs_advice cs_advice_of(struct cs_arena *arena, const struct cs_design *de
         .corrects_flaw = candidate->is_flaw || candidate->remedy == CS_R_DEFAULT,
         .purchases = candidate->purchases,
         .cents = cents,
-        .price = cost == NULL ? NULL : cs_price_text(arena, cost, cents),
+        .price = cost == NULL ? NULL : cs_design_price_text(arena, design, cost, cents),
         .title = cs_candidate_title(arena, candidate),
         .drawback = cs_advice_text(arena, candidate->drawback, &candidate->words),
         .option = option + (option[0] == ' '),

@@ -200,21 +200,13 @@ static const char *currency_of(struct cs_arena *arena, const struct cs_change_co
     return currency;
 }
 
-/* "6.5k", "2 M EUR" */
-static bool has_multiplier(struct cs_arena *arena, const struct cs_change_cost *cost)
-{
-    const char *after = cost->after + strspn(cost->after, " ");
-    const char *word = cs_arena_text(arena, after, strcspn(after, " ."));
-    return cs_same_name(word, "k") || cs_same_name(word, "m") || cs_same_name(word, "mio");
-}
-
 /* Takes note of the amount's currency. One without a currency has that of the others. */
 static bool check_amount(struct cs_arena *arena, struct cs_upgrade_recipes *recipes,
                          struct cs_given_text at, const struct cs_change_cost *cost,
                          struct cs_diags *diags)
 {
     const char *currency = currency_of(arena, cost);
-    if (has_multiplier(arena, cost)) {
+    if (cs_has_multiplier(arena, cost)) {
         return refuse_at(diags, at, cost->text, "the amount in full, such as \"EUR 6,500\"", NULL);
     }
     const char *others = recipes->currency.text == NULL ? ""

@@ -36,7 +36,7 @@ static const char *price_by_names(struct cs_arena *arena, const struct cs_design
         }
         cents += cost->cents;
     }
-    return cost == NULL ? NULL : cs_price_text(arena, cost, cents);
+    return cost == NULL ? NULL : cs_design_price_text(arena, design, cost, cents);
 }
 
 const char *cs_price_of_changes(struct cs_arena *arena, const struct cs_source *source,
@@ -59,7 +59,7 @@ const char *cs_price_of_changes(struct cs_arena *arena, const struct cs_source *
         const struct cs_quote quote = cs_quote_of(design, NULL, 0, it);
         const struct cs_change_cost *cost = cs_quote_currency(quote, it);
         if (cost != NULL && is_exactly(arena, it->changes, sets, count)) {
-            return cs_price_text(arena, cost, quote.cents);
+            return cs_design_price_text(arena, design, cost, quote.cents);
         }
     }
     return price_by_names(arena, design, sets, count);

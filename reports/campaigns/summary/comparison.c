@@ -20,7 +20,7 @@ static bool differ_in_target(const struct cs_sizing_comparison *comparison, cons
                                                              subject);
         const struct cs_sizing_service *rival = cs_sizing_find(comparison->designs[i % count],
                                                                subject);
-        differ = cs_wins_any_target(own, rival);
+        differ = cs_wins_any_target(own, rival, CS_SIZING_AVAILABILITY);
     }
     return differ;
 }

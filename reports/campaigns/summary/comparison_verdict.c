@@ -14,15 +14,15 @@ static const char *name_of(const struct cs_document *words,
                    {"letter", cs_design_letter(words->arena, design)}, {"name", title});
 }
 
-/* Whether the first design meets a target that the other misses. */
-static bool wins_target(const struct cs_sizing_comparison *comparison, size_t one, size_t other)
+bool cs_design_wins(const struct cs_sizing_comparison *comparison, size_t one, size_t other,
+                    enum cs_sizing_target_kind from)
 {
     bool wins = false;
     for (size_t i = 0; !wins && i < comparison->n_differences; i++) {
         const char *subject = comparison->differences[i].subject;
         const struct cs_sizing_service *own = cs_sizing_find(comparison->designs[one], subject);
         const struct cs_sizing_service *rival = cs_sizing_find(comparison->designs[other], subject);
-        wins = cs_wins_any_target(own, rival);
+        wins = cs_wins_any_target(own, rival, from);
     }
     return wins;
 }
@@ -40,7 +40,7 @@ static struct leaders rank_by_targets(const struct cs_sizing_comparison *compari
     for (size_t i = 0; i < comparison->n_designs; i++) {
         bool leads = true;
         for (size_t other = 0; leads && other < comparison->n_designs; other++) {
-            leads = !wins_target(comparison, other, i);
+            leads = !cs_design_wins(comparison, other, i, CS_SIZING_AVAILABILITY);
         }
         if (leads) {
             it.only = it.count++ == 0 ? i : SIZE_MAX;
@@ -235,7 +235,7 @@ static struct cs_sizing_recommendation choose(const struct cs_document *words,
             costs};
     }
     return (struct cs_sizing_recommendation){
-        CS_SAID(words, against == NULL ? CS_T_FRONT_CHOOSE : CS_T_FRONT_CHOOSE_IF,
+        CS_SAID(words, against == NULL || by_targets ? CS_T_FRONT_CHOOSE : CS_T_FRONT_CHOOSE_IF,
                 {"letter", letter}, {"name", name}),
         say_effect(words, pair), cs_join(words, against, " ", costs)};
 }

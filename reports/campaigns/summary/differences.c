@@ -57,7 +57,6 @@ static const char *say_value(const struct cs_document *words, const char *value,
                                             : said;
 }
 
-/* Adds how often a kind of failure happens or how long its repair takes, if that differs. */
 /* Whether it is the only one of several failures of its kind whose value differs. */
 static bool is_alone(const struct cs_pair *pair, const struct cs_sizing_process *process,
                      bool lasts)
@@ -76,6 +75,7 @@ static bool is_alone(const struct cs_pair *pair, const struct cs_sizing_process 
     return same > 0 && same + 1 == count;
 }
 
+/* Adds how often a kind of failure happens or how long its repair takes, if that differs. */
 static void add_fact(const struct cs_document *words, const struct cs_pair *pair,
                      const struct cs_sizing_process *const *sides, bool lasts, struct fact *facts,
                      size_t *count)
@@ -299,6 +299,12 @@ static struct cs_pair pair_of(struct cs_arena *arena, const struct cs_pair *pair
     return two;
 }
 
+/* No other failure rates make up for a limit that only this design misses. */
+static bool can_replace(const struct cs_pair *pair, size_t design, size_t best)
+{
+    return !cs_design_wins(pair->comparison, best, design, CS_SIZING_OUTAGES);
+}
+
 /* Another design can have less downtime than the best one, if its saving is not significant. */
 static struct cs_close_call find_lower(const struct cs_document *words, const struct cs_pair *pair,
                                        size_t best)
@@ -306,7 +312,9 @@ static struct cs_close_call find_lower(const struct cs_document *words, const st
     const struct cs_estimate *changes = pair->difference->less_us;
     size_t lowest = best;
     for (size_t design = 1; design < pair->comparison->n_designs; design++) {
-        lowest = changes[design].value < changes[lowest].value ? design : lowest;
+        if (changes[design].value < changes[lowest].value && can_replace(pair, design, best)) {
+            lowest = design;
+        }
     }
     return (struct cs_close_call){
         .is_close = lowest != best,
@@ -345,21 +353,27 @@ void cs_find_chances(const struct cs_document *words, struct cs_comparison_summa
         services[design] = cs_sizing_find(pair->comparison->designs[design],
                                           pair->difference->subject);
     }
+    summary->chances = CS_NEW_ARRAY(words->arena, double, count);
+    for (size_t i = 0; i < CS_CASES; i++) {
+        summary->chances[least_in(services, count, best, i)]++;
+    }
+    for (size_t design = 0; design < count; design++) {
+        summary->chances[design] /= CS_CASES;
+        services[design] = services[can_replace(pair, design, best) ? design : best];
+    }
     for (size_t i = 0; i < CS_CASES; i++) {
         const size_t least = least_in(services, count, best, i);
         reversed.outcomes[i] = least != best;
         wins[least]++;
     }
-    summary->chances = CS_NEW_ARRAY(words->arena, double, count);
     for (size_t design = 0; design < count; design++) {
-        summary->chances[design] = (double)wins[design] / CS_CASES;
         rival = design != best && wins[design] > wins[rival] ? design : rival;
         cs_weigh_inputs(&reversed, services[design]);
     }
     summary->best = best;
     summary->close = may_be_close ? find_lower(words, pair, best) : summary->close;
     if (may_be_close && !summary->close.is_close && reversed.measure != NULL &&
-        summary->chances[best] < CS_CLEAR_CHOICE) {
+        (double)wins[best] / CS_CASES < CS_CLEAR_CHOICE) {
         const struct cs_pair two = pair_of(words->arena, pair, rival < best ? rival : best,
                                            rival < best ? best : rival);
         summary->close = (struct cs_close_call){

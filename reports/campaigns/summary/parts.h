@@ -161,6 +161,10 @@ void cs_judge_campaign(const struct cs_document *words, struct cs_campaign_summa
 void cs_find_facts(const struct cs_document *words, struct cs_comparison_summary *summary);
 void cs_find_dependencies(const struct cs_document *words, struct cs_comparison_summary *summary);
 
+/* Whether one design meets a target that the other misses, of any kind from this one on. */
+bool cs_design_wins(const struct cs_sizing_comparison *comparison, size_t one, size_t other,
+                    enum cs_sizing_target_kind from);
+
 /* Sets the chances of the designs, of which `best` has the least downtime; and if `may_be_close`,
  * the close call. */
 void cs_find_chances(const struct cs_document *words, struct cs_comparison_summary *summary,
