@@ -195,7 +195,17 @@ void cs_task_call(struct cs_world *w, enum cs_task_id task)
     }
 }
 
-/* The time to decide on force runs only while the need for it lasts. */
+static bool lacks_primary(const struct cs_world *w)
+{
+    bool lacks = false;
+    for (int g = 0; g < w->design->sql.n_groups; g++) {
+        lacks = lacks || cs_primary_of(w, g) == CS_NONE;
+    }
+    return lacks;
+}
+
+/* The time to decide on force runs only while the need for it lasts. A retry of the cluster that
+ * brings no primary doesn't end that need. */
 static void look_at(struct cs_world *w, enum cs_task_id task)
 {
     if (!is_allowed(w, task) || (is_posted(w, task) && cs_tasks[task].type != CS_TASK_FORCE)) {
@@ -205,7 +215,7 @@ static void look_at(struct cs_world *w, enum cs_task_id task)
     int place = 0;
     if (cs_task_find(w, task, &place, &action)) {
         cs_task_call(w, task);
-    } else if (is_posted(w, task)) {
+    } else if (is_posted(w, task) && !(task == CS_TASK_FORCE_FAILOVER && lacks_primary(w))) {
         w->staff->posted &= (cs_task_set) ~(1U << task);
         cs_unpost(&w->kernel, CS_CAST_ACTION, number_of(w, task), CS_ACTION_ON_DUE);
     }

@@ -234,6 +234,8 @@ void cs_processes_end(struct cs_world *w, int node, const char *why)
         }
         if (w->resources[r].place == node || cs_resource_owner(w, r) == node) {
             cs_resource_forget_calls(w, r);
+        }
+        if (cs_resource_owner(w, r) == node) { /* `place` may be where it ran before */
             cs_unpost(&w->kernel, CS_CAST_RESOURCE, (uint32_t)r, CS_RES_ON_BRING_ONLINE);
         }
     }

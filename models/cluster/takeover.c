@@ -147,7 +147,9 @@ void cs_groups_silence(struct cs_world *w, cs_nodes lost)
 {
     for (int r = 0; r < w->design->n_resources; r++) {
         int owner = cs_resource_owner(w, r);
-        if (owner != CS_NONE && cs_has(lost, owner)) {
+        /* Posting it again would move it behind a takeover of the same instant. */
+        if (owner != CS_NONE && cs_has(lost, owner) &&
+            cs_due(&w->kernel, CS_CAST_RESOURCE, (uint32_t)r, CS_RES_ON_OWNER_LOST) == CS_NEVER) {
             cs_tell_resource(w, r, CS_RES_ON_OWNER_LOST, 0);
         }
     }

@@ -113,8 +113,23 @@
 00:17:26.538991 owner group/Cluster Group: - -> node/N1 (Arbitration) = 0
 00:17:26.538991 event node/N1 [group/Cluster Group]: Operational info -> - (bringing the role online) = 1200
 00:17:26.538991 state host/N2: Running -> ShuttingDown (go-down)
-00:17:26.538991 event node/N1 [group/App]: System error -> - (the role could not be brought completely online or offline) = 1205
+00:17:26.538991 state resource/App IP: Offline -> OnlinePending (bring-online)
+00:17:26.538991 state group/App: Offline -> Pending (resources)
 00:17:26.538991 event node/N1 [group/Cluster Group]: Operational info -> - (the role is online) = 1201
+00:17:27.486200 state resource/App IP: OnlinePending -> Online (call-done)
+00:17:27.486200 work resource/App IP [node/N1]: not working -> working (started)
+00:17:27.486200 state group/App: Pending -> PartialOnline (resources)
+00:17:27.486200 state resource/App Name: Offline -> OnlinePending (bring-online)
+00:17:27.486200 state group/App: PartialOnline -> Pending (resources)
+00:17:30.002595 state resource/App Name: OnlinePending -> Online (call-done)
+00:17:30.002595 work resource/App Name [node/N1]: not working -> working (started)
+00:17:30.002595 state group/App: Pending -> PartialOnline (resources)
+00:17:30.002595 state resource/App Service: Offline -> OnlinePending (bring-online)
+00:17:30.002595 state group/App: PartialOnline -> Pending (resources)
+00:17:47.330897 state resource/App Service: OnlinePending -> Online (call-done)
+00:17:47.330897 work resource/App Service [node/N1]: not working -> working (started)
+00:17:47.330897 state group/App: Pending -> Online (resources)
+00:17:47.330897 event node/N1 [group/App]: Operational info -> - (the role is online) = 1201
 00:17:51.992963 state host/N2: ShuttingDown -> Booting (went-down)
 00:19:15.145395 state host/N2: Booting -> Running (booted)
 00:19:15.145395 state service/N2: Stopped -> Starting (start)
@@ -125,4 +140,4 @@
 00:19:19.598978 state second/VOTES [N2]: Down -> Up (quorum)
 00:19:19.598978 state second-role/App [node/N2]: Offline -> Pending (form)
 00:19:19.598978 state service/N2: Forming -> Running (formed)
-00:19:37.377893 state second-role/App [node/N2]: Pending -> Online (started)
+00:19:35.176999 state second-role/App [node/N2]: Pending -> Online (started)
