@@ -73,7 +73,8 @@ struct cs_sizing_target {
     bool is_split;
     unsigned limits, untested; /* those that there are; those that no failure with a rate meets */
     double longer_after[CS_AFTER_TYPES]; /* the parts of `longer` */
-    unsigned met_alone;                  /* exceeded limits that single failures clearly meet */
+    /* Exceeded limits that single failures clearly meet; bit CS_AFTER_TYPES is for data loss. */
+ unsigned met_alone;
     cs_time data_us;                     /* most data that may be lost at once; 0: none */
     unsigned loss_after; /* 1 << t for each type of failure to which that applies; 0: all */
     double losses;       /* so often in a year more is lost */

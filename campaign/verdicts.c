@@ -186,9 +186,8 @@ enum cs_sizing_standing cs_target_standing(const struct cs_sizing_service *servi
 bool cs_is_missed_by_overlaps(const struct cs_sizing_service *service,
                               enum cs_sizing_target_kind kind)
 {
-    return kind >= CS_SIZING_OUTAGES && kind < CS_SIZING_DATA_LOSS &&
-           cs_target_standing(service, kind) == CS_STANDING_MISSED &&
-           (cs_judged(service, kind)->target.met_alone >> cs_type_of_kind(kind) & 1) != 0;
+    return kind >= CS_SIZING_OUTAGES && cs_target_standing(service, kind) == CS_STANDING_MISSED &&
+           (cs_judged(service, kind)->target.met_alone >> (kind - CS_SIZING_OUTAGES) & 1) != 0;
 }
 
 bool cs_wins_any_target(const struct cs_sizing_service *own, const struct cs_sizing_service *rival,

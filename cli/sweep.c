@@ -178,6 +178,10 @@ static const struct cs_scenario **load_all(const struct cs_args *args,
             return NULL;
         }
     }
+    for (size_t i = 1; i < sweep->n_steps && cs_warnings_count() > 0; i++) {
+        cs_warnings_forget_varied(source_of(args, source, sweep, &sweep->steps[i - 1]),
+                                  source_of(args, source, sweep, &sweep->steps[i]));
+    }
     return scenarios;
 }
 

@@ -66,6 +66,47 @@ void cs_warnings_note(const struct cs_diags *diags)
     }
 }
 
+static void forget(const char *warning)
+{
+    size_t kept = 0;
+    for (size_t k = 0; k < noted.count; k++) {
+        noted.list[kept] = noted.list[k];
+        kept += strcmp(noted.list[k], warning) != 0;
+    }
+    noted.count = kept;
+}
+
+static bool is_unused(const struct cs_diags *diags, const char *name)
+{
+    bool is = false;
+    for (size_t i = 0; i < diags->n_warnings && i < CS_DIAGS_KEPT; i++) {
+        is = is || cs_same_text(diags->warnings[i].unused, name);
+    }
+    return is;
+}
+
+void cs_warnings_forget_varied(const struct cs_source *one, const struct cs_source *other)
+{
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    struct cs_diags diags[2];
+    for (int side = 0; side < 2; side++) {
+        cs_diags_init(&diags[side], arena);
+        const struct cs_scenario *loaded = cs_source_campaign(arena, side == 0 ? one : other,
+                                                              CS_NO_CHANGES, &diags[side]);
+        CS_ASSERT(loaded != NULL);
+    }
+    for (int side = 0; side < 2; side++) {
+        const struct cs_warnings all = cs_warnings_of(arena, &diags[side]);
+        for (size_t i = 0; i < diags[side].n_warnings && i < CS_DIAGS_KEPT; i++) {
+            const char *name = diags[side].warnings[i].unused;
+            if (name != NULL && !is_unused(&diags[!side], name)) {
+                forget(all.list[i]);
+            }
+        }
+    }
+    cs_arena_free(arena);
+}
+
 /* The general kind of failure of which `name` is a counterpart, if the design gives no value for
  * it; else NULL. */
 static const char *missing_general_kind(const struct cs_design *design, const char *name)
@@ -101,12 +142,7 @@ void cs_warnings_forget_used(struct cs_arena *arena, const struct cs_source *sou
         if (name == NULL || !cs_any_way_uses(arena, source, name)) {
             continue;
         }
-        size_t kept = 0;
-        for (size_t k = 0; k < noted.count; k++) {
-            noted.list[kept] = noted.list[k];
-            kept += strcmp(noted.list[k], all.list[i]) != 0;
-        }
-        noted.count = kept;
+        forget(all.list[i]);
         const char *general = missing_general_kind(design, name);
         if (general != NULL) {
             cs_warnings_add(cs_arena_printf(arena,

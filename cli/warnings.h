@@ -32,6 +32,9 @@ void cs_warnings_note(const struct cs_diags *diags);
  * The design must have an architecture. */
 void cs_warnings_forget_used(struct cs_arena *arena, const struct cs_source *source);
 
+/* The same for values that have an effect in one of two steps of a sweep. Both must load. */
+void cs_warnings_forget_varied(const struct cs_source *one, const struct cs_source *other);
+
 /* The warning about the scenario's expectation with this place, as a line in `arena`; else NULL. A
  * target that was not tested has one if the scenario's own file sets it. */
 const char *cs_warning_of_verdict(struct cs_arena *arena, const struct cs_scenario *scenario,

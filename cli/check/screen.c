@@ -87,7 +87,8 @@ static const char *place_of(const struct screen *screen, const struct cs_design_
 static const char *next_step(struct cs_arena *arena, const struct cs_review_item *item)
 {
     const struct cs_advice *remedy = item->first->remedy;
-    if (remedy == NULL || remedy->n_changes == 0) {
+    if (remedy == NULL || remedy->n_changes == 0 ||
+        (item->first->cost != NULL && remedy->purchases == 0)) {
         return item->first_step;
     }
     return cs_advice_with_cost(arena, cs_language_find("en"),

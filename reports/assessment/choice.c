@@ -7,15 +7,15 @@
 enum { MOST_NAMED = 8, MOST_NOT_TRIED = 2 };
 
 static const char *say_names(const struct cs_document *words, enum cs_fixed_text text,
-                             const char *const *names, size_t count, const char *between)
+                             const char *const *names, size_t count)
 {
     const struct cs_weak_words weak = {words->arena, words->cover->language};
     return count == 0 ? NULL
                       : CS_SAID(words, text,
-                                {"names", cs_weak_join(&weak, names, count, MOST_NAMED, between)});
+                                {"names", cs_weak_join(&weak, names, count, MOST_NAMED, "; ")});
 }
 
-/* The ids of the purchases without a price that took part, and help. */
+/* The purchases without a price that took part and help, each with its id for --price. */
 static const char *say_unpriced(const struct cs_assessment_summary *summary,
                                 enum cs_fixed_text text)
 {
@@ -25,10 +25,10 @@ static const char *say_unpriced(const struct cs_assessment_summary *summary,
     size_t count = 0;
     for (size_t i = 0; i < assessment->n_upgrades; i++) {
         const struct cs_upgrade *upgrade = &assessment->upgrades[i];
-        ids[count] = upgrade->id;
+        ids[count] = cs_say_with(summary->words, upgrade->title, upgrade->id);
         count += upgrade->excluded == NULL && upgrade->price.unpriced > 0 && assessment->helps[i];
     }
-    return say_names(summary->words, text, ids, count, ", ");
+    return say_names(summary->words, text, ids, count);
 }
 
 /* The search avoids purchases without a price, so it can't tell whether they are cheaper. */
@@ -112,7 +112,7 @@ static void select_others(struct cs_assessment_summary *summary)
     for (size_t i = 0; i < assessment->n_not_tried; i++) {
         untried[n_untried++] = assessment->not_tried[i];
     }
-    summary->excluded = say_names(words, CS_T_ASSESS_EXCLUDED, forbidden, n_forbidden, "; ");
+    summary->excluded = say_names(words, CS_T_ASSESS_EXCLUDED, forbidden, n_forbidden);
     summary->untried = untried;
     summary->n_untried = n_untried;
     if (assessment->verdict != CS_ASSESS_MET) {

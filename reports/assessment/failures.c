@@ -73,6 +73,11 @@ static void describe(const struct misses *misses, struct miss *miss, int side)
     miss->missed[side] = outage != NULL && outage->missed;
     miss->texts[side] = outage == NULL ? cs_doc_fixed(document, CS_T_NO_OUTAGE)
                                        : cs_weak_worst(&misses->words, outage);
+    if (miss->missed[side] && outage->servers != miss->outage->servers) { /* the row names those */
+        miss->texts[side] = cs_say_with(
+            document, miss->texts[side],
+            cs_weak_affected(&misses->words, outage->service, outage->servers));
+    }
 }
 
 static bool is_alike(const struct miss *a, const struct miss *b)

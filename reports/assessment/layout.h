@@ -71,9 +71,6 @@ CS_MUST_USE bool cs_assessment_chart_draw(const struct cs_assessment_summary *su
                                           const struct cs_report_tools *tools, struct cs_text *out,
                                           struct cs_text *why);
 
-/* The cost of another architecture beside that of the design, and its risks; there must be one. */
-void cs_assessment_add_totals(const struct cs_assessment_layout *layout);
-
 /* Unless recording is among the subjects: the worst single failure that stops it even with the
  * changes, as sentences; else NULL. */
 const char *cs_say_recording_risk(const struct cs_assessment_layout *layout);

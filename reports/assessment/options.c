@@ -86,14 +86,31 @@ static const char *say_no_effect(const struct cs_assessment_summary *summary)
                    {"list", cs_say_series(words, names, count, CS_T_ASSESS_OR)});
 }
 
+/* Whether fewer purchases of the same thing have the same effect, as with a smaller pool. */
+static bool is_oversized(const struct cs_assessment_summary *summary,
+                         const struct cs_upgrade *upgrade)
+{
+    const struct cs_assessment *assessment = summary->assessment;
+    const size_t length = strcspn(upgrade->id, ":");
+    bool is = false;
+    for (const struct cs_upgrade *it = assessment->upgrades;
+         it < assessment->upgrades + assessment->n_upgrades; it++) {
+        is = is || (strncmp(it->id, upgrade->id, length) == 0 && strcspn(it->id, ":") == length &&
+                    it->price.purchases < upgrade->price.purchases &&
+                    cs_same_text(say_effect(summary, it), say_effect(summary, upgrade)));
+    }
+    return is;
+}
+
 /* A short report leaves out the options that don't help. */
 static bool is_listed(const struct cs_assessment_layout *layout, const struct cs_upgrade *it)
 {
     const struct cs_assessment *assessment = layout->summary->assessment;
     return !cs_combination_has(assessment->after.combination, it) &&
-           (it->excluded != NULL ? strcmp(it->excluded, "forbidden") == 0
-                                 : layout->is_terminal || layout->document->cover->is_full ||
-                                       helps(layout->summary, it));
+           (it->excluded != NULL
+                ? strcmp(it->excluded, "forbidden") == 0
+                : layout->is_terminal || layout->document->cover->is_full ||
+                      (helps(layout->summary, it) && !is_oversized(layout->summary, it)));
 }
 
 static void add_table(const struct cs_assessment_layout *layout)

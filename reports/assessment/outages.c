@@ -153,8 +153,8 @@ static const char *say_missed_types(const struct cs_document *words, const struc
     return missed == 0 || is_as_given ? NULL : say_types(words, missed);
 }
 
-const char *cs_say_overall(const struct cs_assessment_summary *summary,
-                           const struct cs_goal_row *row, int side)
+static const char *say_overall(const struct cs_assessment_summary *summary,
+                               const struct cs_goal_row *row, int side)
 {
     const struct cs_document *words = summary->words;
     const char *types = row->n_types > 1 ? say_missed_types(words, row, side) : NULL;
@@ -162,6 +162,17 @@ const char *cs_say_overall(const struct cs_assessment_summary *summary,
                                      : CS_SAID(words, CS_T_ASSESS_MISSED_TYPES, {"failure", types},
                                                {"value", row->values[side]});
     return with_frequency(summary, row->goal, text, &row->standings[side]->all);
+}
+
+const char *cs_say_overall(const struct cs_assessment_summary *summary,
+                           const struct cs_goal_row *row, int side)
+{
+    const char *text = say_overall(summary, row, side);
+    return side == CS_AFTER && row->standings[side]->result == CS_TARGET_MISSED &&
+                   strcmp(text, say_overall(summary, row, CS_BEFORE)) == 0
+               ? cs_say_result(summary->words, CS_TARGET_MISSED,
+                               cs_doc_fixed(summary->words, CS_T_ASSESS_SAME))
+               : text;
 }
 
 const char *cs_say_missed_by(const struct cs_assessment_summary *summary,

@@ -187,8 +187,8 @@ bool cs_step_serves(const struct cs_assessment *assessment, size_t place, size_t
     return any;
 }
 
-/* The types of failure that the step brings within their own limits: "site failures". NULL unless
- * one is the loss of a place, which is too rare to stand out in the downtime. */
+/* The types of failure that the step brings within or nearer to their own limits: "site failures".
+ * NULL unless one is the loss of a place, which is too rare to stand out in the downtime. */
 static const char *say_limited_types(const struct cs_assessment_summary *summary, size_t place)
 {
     const struct cs_assessment *assessment = summary->assessment;
@@ -198,14 +198,18 @@ static const char *say_limited_types(const struct cs_assessment_summary *summary
     size_t count = 0;
     bool has_place = false;
     for (enum cs_failure_type type = CS_AFTER_NODE; type <= CS_AFTER_SITE; type++) {
-        bool meets = false;
+        bool meets = false, helps = false;
         for (size_t g = 0; g < assessment->n_goals; g++) {
             meets = meets || (assessment->goals[g].given != CS_AFTER_OTHER &&
                               from[g].after[type].result == CS_TARGET_MISSED &&
                               to[g].after[type].result == CS_TARGET_MET);
+            helps = helps || (assessment->goals[g].given != CS_AFTER_OTHER &&
+                              to[g].after[type].servers < from[g].after[type].servers);
         }
-        if (meets) {
-            names[count++] = cs_plural_of(summary->words->arena, cs_failure_type_title(type));
+        if (meets || helps) {
+            const char *name = cs_plural_of(summary->words->arena, cs_failure_type_title(type));
+            names[count++] = meets ? name
+                                   : CS_SAID(summary->words, CS_T_ASSESS_IN_PART, {"text", name});
             has_place = type >= CS_AFTER_RACK;
         }
     }

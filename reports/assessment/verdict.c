@@ -3,6 +3,12 @@
 #include "reports/document/review.h"
 #include "study/architectures/result.h"
 
+static bool has_better_architecture(const struct cs_assessment *assessment)
+{
+    return assessment->architecture != NULL &&
+           assessment->architecture->reason == CS_OTHER_MEETS_MORE;
+}
+
 /* A fixed text with all that a verdict may say. */
 static const char *say(const struct cs_assessment_summary *summary, enum cs_fixed_text text,
                        const struct cs_goal_row *row, size_t count)
@@ -10,8 +16,7 @@ static const char *say(const struct cs_assessment_summary *summary, enum cs_fixe
     const struct cs_document *words = summary->words;
     const struct cs_assessment *assessment = summary->assessment;
     const char *exception = cs_say_exception(words, row, CS_AFTER);
-    const bool has_better = assessment->architecture != NULL &&
-                            assessment->architecture->reason == CS_OTHER_MEETS_MORE;
+    const bool has_better = has_better_architecture(assessment);
     const char *beyond = !has_better && cs_is_short_of_money(assessment)
                              ? CS_SAID(words, CS_T_ASSESS_OUT_OF_BUDGET,
                                        {"budget", cs_say_amount(words, assessment->budget)})
@@ -197,7 +202,11 @@ void cs_select_verdict(struct cs_assessment_summary *summary)
         summary->answer = say_answer(summary, lead);
         summary->sentence = cs_join(
             words, cs_is_met_uncertainly(summary->assessment) ? summary->robustness : NULL, " ",
-            cs_join(words, cs_say_other_architecture(summary), " ", say_outlook(summary)));
+            cs_join(words,
+                    has_better_architecture(summary->assessment)
+                        ? cs_doc_fixed(words, CS_T_WAYS_OTHER_IS_BETTER)
+                        : NULL,
+                    " ", say_outlook(summary)));
     }
     for (size_t i = 0; i < summary->assessment->n_untested; i++) {
         summary->sentence = cs_join(

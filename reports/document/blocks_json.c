@@ -74,6 +74,14 @@ void cs_document_json(struct cs_text *out, const struct cs_document *document)
         } else if (is_heading || (block->kind == CS_BLOCK_TEXT && block->words->text[0] != '\0')) {
             put_line(out, is_heading ? "heading" : "text", block->words);
         }
+        for (size_t k = 0; block->kind == CS_BLOCK_FACTS && k < block->n_words; k += 2) {
+            const char *label = block->words[k].text;
+            struct cs_words fact = block->words[k + 1];
+            fact.text = label[0] == '\0'
+                            ? fact.text
+                            : cs_arena_printf(document->arena, "%s: %s", label, fact.text);
+            put_line(out, "text", &fact);
+        }
         if (is_heading && block->words->more != NULL) {
             put_line(out, "text",
                      &(struct cs_words){.text = block->words->more, .ink = CS_INK_FAINT});

@@ -39,12 +39,9 @@ const char *cs_doc_advice_effect(const struct cs_document *document, const struc
                                  size_t missed)
 {
     bool is_run = document->report != NULL; /* other runs may not */
-    size_t given = is_run ? cs_targets_asked(cs_targets_find(document->report), CS_VERDICT_FAIL)
-                          : missed;
     enum cs_fixed_text all = advice->overlaps ? CS_T_LEAD_FIXES_ALONE : CS_T_LEAD_FIXES_ALL;
     enum cs_fixed_text text = advice->fixes >= missed ? (is_run ? CS_T_LEAD_FIXES_RUN : all)
                               : advice->fixes > 0     ? CS_T_LEAD_FIXES
-                              : given == 1            ? CS_T_LEAD_FIXES_NOT
                                                       : CS_T_LEAD_FIXES_NONE;
     if (missed == 0 || advice->kind != CS_ADVICE_CHANGE) {
         return advice->effect;

@@ -65,9 +65,11 @@ static void add_milestones(const struct cs_incident_layout *layout, size_t most,
     most = best->n_rows == most + 1 ? best->n_rows : most;
     const bool *is_chosen = choose_rows(document->arena, best, ranks, &most);
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    bool has_circular = false;
     for (size_t i = 0; i < best->n_rows; i++) {
         const struct cs_replay_line *line = &summary->lines[i];
         if (is_chosen[i]) {
+            has_circular |= line->of->is_circular;
             cs_doc_add(document, line->what, CS_INK_PLAIN, 0);
             cs_doc_add(document, line->logged, CS_INK_PLAIN, 0);
             cs_doc_add(document, line->simulated, CS_INK_PLAIN, 0);
@@ -80,7 +82,7 @@ static void add_milestones(const struct cs_incident_layout *layout, size_t most,
                                     layout->words, CS_T_REPLAY_ROWS_MORE,
                                     {"count", cs_log_number(layout->words, best->n_rows - most)});
     cs_doc_text(document, CS_INK_FAINT, cs_log_joined(layout->words, omitted, summary->legend));
-    cs_incident_add_text(document, CS_INK_DOUBT, summary->circular);
+    cs_incident_add_text(document, CS_INK_DOUBT, has_circular ? summary->circular : NULL);
 }
 
 static void add_readings(const struct cs_incident_layout *layout, size_t most)
@@ -90,7 +92,10 @@ static void add_readings(const struct cs_incident_layout *layout, size_t most)
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_REPLAY_READING), CS_ALIGN_START, 1},
         {cs_doc_fixed(document, CS_T_REPLAY_FIT), CS_ALIGN_START, 1}};
-    if (summary->replay->n_trials == 1) {
+    /* A screen has the other causes only if the logs allow one; the best fits come first. */
+    if (summary->replay->n_trials == 1 ||
+        (most != SIZE_MAX && summary->replay->trials[0].runs_alike > 0 &&
+         summary->replay->trials[1].runs_alike == 0)) {
         return;
     }
     cs_doc_gap(document);
@@ -177,7 +182,8 @@ void cs_replay_add_screen(const struct cs_incident_layout *layout)
     add_milestones(layout, SCREEN_ROWS, RANKS - 1);
     add_readings(layout, SCREEN_READINGS);
     cs_doc_gap(document);
-    cs_doc_text(document, CS_INK_PLAIN, cs_log_joined(words, summary->outages, summary->no_remedy));
+    cs_doc_text(document, CS_INK_PLAIN, summary->outages);
+    cs_incident_add_text(document, CS_INK_PLAIN, summary->no_remedy);
     if (has_remedies(summary->replay)) {
         const struct cs_advice *best = summary->replay->advice->list;
         cs_doc_text(document, CS_INK_BOLD,

@@ -173,13 +173,6 @@ static void add_answer(const struct cs_log_words *words, struct cs_replay_summar
                    {"time", cs_log_time(words, course->zero)}),
         CS_LOG_SAY(words, best->n_near > 0 ? CS_T_REPLAY_NEAR_IS : CS_T_REPLAY_RANGE_IS,
                    {"runs", runs}, {"tolerance", span(words, tolerance_of(course))}));
-    for (size_t i = 0; i < best->n_rows; i++) {
-        if (best->rows[i].verdict == CS_REPLAY_GIVEN) {
-            summary->legend = cs_log_joined(words, summary->legend,
-                                            cs_log_fixed(words, CS_T_REPLAY_GIVEN_IS));
-            break;
-        }
-    }
     if (best->n_circular > 0) {
         summary->circular = cs_log_fixed(words, CS_T_REPLAY_CIRCULAR);
     }

@@ -43,6 +43,9 @@ void cs_weak_add_all_verdicts(const struct cs_weak_layout *layout);
 void cs_weak_add_first_rows(const struct cs_weak_layout *layout);
 void cs_weak_add_differences(const struct cs_weak_layout *layout);
 
+/* The section of the summary's recommendations. */
+void cs_weak_add_changes(const struct cs_weak_layout *layout);
+
 /* All rows of a list. `caption` may be NULL. */
 void cs_weak_add_table(const struct cs_weak_layout *layout, const struct cs_weak_list *list,
                        const char *caption);

@@ -6,29 +6,6 @@
 
 /* ---- Page one ---- */
 
-static void add_changes(const struct cs_weak_layout *layout)
-{
-    struct cs_document *document = layout->document;
-    const struct cs_weak_summary *summary = layout->summary;
-    cs_weak_add_text(layout, CS_INK_PLAIN, summary->no_changes);
-    if (summary->n_changes == 0) {
-        return;
-    }
-    cs_doc_section(document, "advice", CS_T_RECOMMENDATIONS);
-    cs_doc_recommendations(document);
-    for (size_t i = 0; i < summary->n_changes; i++) {
-        const struct cs_advice *advice = summary->changes[i].advice;
-
-        cs_doc_add(document,
-                   CS_WEAK_SAY(&summary->words, CS_T_WEAK_CHANGE_OF,
-                               {"title", summary->changes[i].what},
-                               {"numbers", summary->changes[i].numbers}),
-                   CS_INK_BOLD, 0);
-        cs_doc_add(document, advice->effect, CS_INK_PLAIN, 0);
-        cs_doc_add(document, cs_advice_drawbacks(document->arena, advice), CS_INK_FAINT, 0);
-    }
-}
-
 /* Explains only what the table of the largest weak points has. */
 static void add_table_note(const struct cs_weak_layout *layout)
 {
@@ -99,7 +76,7 @@ static void add_summary(const struct cs_weak_layout *layout)
         cs_weak_add_first_rows(layout);
         add_table_note(layout);
     }
-    add_changes(layout);
+    cs_weak_add_changes(layout);
     cs_weak_add_text(layout, CS_INK_DOUBT, summary->points->operators);
     cs_doc_text(layout->document, CS_INK_FAINT, summary->basis);
     cs_weak_add_text(layout, CS_INK_FAINT, summary->left_out);

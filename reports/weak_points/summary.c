@@ -147,6 +147,34 @@ static size_t show_first(struct cs_weak_summary *summary,
     return 0;
 }
 
+static bool misses_loss(const struct cs_weak_finding *finding, const struct cs_weak_loss *loss)
+{
+    for (size_t i = 0; finding->kind == CS_WEAK_SINGLE && i < finding->n_failures; i++) {
+        for (size_t k = 0; k < loss->n_missed_by; k++) {
+            if (cs_same_text(finding->failures[i]->title, loss->missed_by[k])) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* The first row that misses each target for data loss. */
+static size_t show_losses(struct cs_weak_summary *summary)
+{
+    const struct cs_weak_points *points = summary->points;
+    size_t lines = 0;
+    for (size_t k = 0; k < points->n_losses && k < MOST_NAMED; k++) {
+        for (size_t i = 0; points->losses[k].unstored != NULL && i < points->n_findings; i++) {
+            if (misses_loss(&points->findings[i], &points->losses[k])) {
+                lines += show(summary, &summary->rows[i]);
+                break;
+            }
+        }
+    }
+    return lines;
+}
+
 static void choose_shown(struct cs_weak_summary *summary, size_t room)
 {
     static const enum cs_weak_kind turns[] = {
@@ -157,6 +185,7 @@ static void choose_shown(struct cs_weak_summary *summary, size_t room)
     size_t lines = show_flaws(summary);
     lines += show_subjects(summary);
     lines += show_first(summary, is_miss);
+    lines += show_losses(summary);
     lines += show_first(summary, cs_weak_stops_recording);
     for (size_t i = 0; i < CS_LEN(turns); i++) {
         const struct cs_weak_list *list = &summary->lists[turns[i]];
@@ -318,7 +347,7 @@ static bool is_negligible(const struct cs_weak_summary *summary, const struct cs
            finding->downtime_per_year < least_share * largest;
 }
 
-/* The recommendation with its price. That for a flaw names the setting, if it is a single one. */
+/* The recommendation for a flaw names the setting, if it is a single one. */
 static const char *say_change(const struct cs_weak_words *words, const struct cs_weak_row *row)
 {
     const struct cs_advice *advice = row->advice;
@@ -331,9 +360,7 @@ static const char *say_change(const struct cs_weak_words *words, const struct cs
             title = CS_WEAK_SAY(words, CS_T_WEAK_BY_SETTING, {"title", title}, {"name", dot + 1});
         }
     }
-    const bool is_called_free = row->is_flaw && advice->purchases == 0 && advice->price == NULL;
-    return is_called_free ? title
-                          : cs_advice_with_cost(words->arena, words->language, title, advice);
+    return title;
 }
 
 static void add_change(struct cs_weak_summary *summary, const struct cs_weak_row *row)
@@ -358,11 +385,11 @@ static void add_change(struct cs_weak_summary *summary, const struct cs_weak_row
     }
     const char *list = say_numbers(summary, rows, count);
     const char *what = say_change(words, row);
-    enum cs_fixed_text flaw = row->advice->purchases == 0 ? CS_T_WEAK_FREE_FOR : CS_T_WEAK_FLAW_FOR;
     summary->changes[summary->n_changes++] = (struct cs_weak_change){
         row->advice, row, what, list,
-        CS_WEAK_SAY(words, row->is_flaw ? flaw : CS_T_WEAK_CHANGE_FOR, {"numbers", list},
-                    {"title", what})};
+        CS_WEAK_SAY(
+            words, CS_T_WEAK_CHANGE_FOR, {"numbers", list},
+            {"title", cs_advice_with_cost(words->arena, words->language, what, row->advice)})};
 }
 
 /* The rows of the summary, each list in turn. Nothing is bought for a negligible one. */
@@ -469,18 +496,6 @@ const char *cs_weak_say_loss(const struct cs_weak_words *words, const struct cs_
         words, loss->most == CS_TIME_MAX ? CS_T_WEAK_LOSS_ALL : CS_T_WEAK_LOSS_MISSED,
         {"name", loss->name}, {"failure", loss->failure}, {"span", cs_weak_span(words, loss->most)},
         {"limit", cs_weak_span(words, loss->limit < CS_MS ? 0 : loss->limit)});
-}
-
-static bool misses_loss(const struct cs_weak_finding *finding, const struct cs_weak_loss *loss)
-{
-    for (size_t i = 0; finding->kind == CS_WEAK_SINGLE && i < finding->n_failures; i++) {
-        for (size_t k = 0; k < loss->n_missed_by; k++) {
-            if (cs_same_text(finding->failures[i]->title, loss->missed_by[k])) {
-                return true;
-            }
-        }
-    }
-    return false;
 }
 
 /* The text, and the rows whose outages lose too much. Lost backups have no rows. */

@@ -88,7 +88,7 @@ struct cs_weak_list {
 struct cs_weak_change {
     const struct cs_advice *advice; /* as it is for the first row that it helps */
     const struct cs_weak_row *row;  /* that one */
-    const char *what;               /* its title, with its price */
+    const char *what;               /* its title */
     const char *numbers;            /* of all that it helps: "1, 4" */
     const char *title;              /* "Recommended for no. 1, 4: Add a second controller" */
 };

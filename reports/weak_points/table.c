@@ -1,4 +1,4 @@
-/* Findings as rows of a table. A terminal has no room for their frequency. */
+/* Findings and their recommendations as tables. A terminal has fewer columns. */
 #include "reports/weak_points/layout.h"
 
 enum column { NUMBER, TITLE, OUTAGE, PERIOD, DOWNTIME, COLUMNS };
@@ -116,4 +116,56 @@ void cs_weak_add_table(const struct cs_weak_layout *layout, const struct cs_weak
     for (size_t i = 0; i < list->count; i++) {
         add_row(layout, list->rows[i]);
     }
+}
+
+/* A screen has no column for the effect, so the change is followed by what speaks against it. */
+static const char *say_briefly(const struct cs_weak_words *words,
+                               const struct cs_weak_change *change)
+{
+    const struct cs_advice *it = change->advice;
+    const char *const *texts = words->language->texts;
+    const char *worse = it->kind == CS_ADVICE_NOT_SIMULATED ? texts[CS_T_WEAK_NOT_TRIED]
+                        : cs_has_side_effects(it)           ? it->side_effects->text
+                                                            : NULL;
+    const char *text = change->what;
+    if (worse != NULL) {
+        text = cs_arena_printf(words->arena, "%s. %s", text, worse);
+    }
+    return it->worst == NULL || !it->worst->missed
+               ? text
+               : cs_arena_printf(words->arena, "%s%s %s", text, worse == NULL ? "." : "",
+                                 texts[CS_T_WEAK_STAYS_MISSED]);
+}
+
+void cs_weak_add_changes(const struct cs_weak_layout *layout)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_weak_summary *summary = layout->summary;
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_WEAK_HELPS), CS_ALIGN_START, 1},
+        {cs_doc_fixed(document, CS_T_WEAK_CHANGE), CS_ALIGN_START, 3},
+        {cs_doc_fixed(document, CS_T_ASSESS_COST), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_ASSESS_EFFECT), CS_ALIGN_START, 5}};
+    cs_doc_section(document, "advice", CS_T_RECOMMENDATIONS);
+    cs_doc_table(document, NULL, columns, CS_LEN(columns) - document->is_screen);
+    for (size_t i = 0; i < summary->n_changes; i++) {
+        const struct cs_weak_change *change = &summary->changes[i];
+        const struct cs_advice *it = change->advice;
+        cs_doc_add(document, change->numbers, CS_INK_PLAIN, 0);
+        cs_doc_add(document,
+                   document->is_screen ? say_briefly(&summary->words, change) : change->what,
+                   CS_INK_PLAIN, 0);
+        cs_doc_add(
+            document,
+            cs_say_cost(document->arena, summary->words.language, it->price, it->purchases, 0),
+            CS_INK_PLAIN, 0);
+        if (!document->is_screen) {
+            cs_doc_add(document,
+                       cs_arena_printf(document->arena, "%s. %s", it->effect,
+                                       cs_advice_drawbacks(document->arena, it)),
+                       CS_INK_PLAIN, 0);
+        }
+    }
+    cs_doc_drop_titled_if_empty(document);
+    cs_weak_add_text(layout, CS_INK_PLAIN, summary->no_changes);
 }

@@ -30,32 +30,6 @@ static void add_answer(const struct cs_weak_layout *layout)
     cs_weak_add_verdict(layout);
 }
 
-static void add_changes(const struct cs_weak_layout *layout, size_t from, size_t to)
-{
-    const struct cs_weak_summary *summary = layout->summary;
-    for (size_t i = from; i < to; i++) {
-        const struct cs_advice *advice = summary->changes[i].advice;
-        if (i > from && i >= summary->n_flaws && advice->kind == CS_ADVICE_NOT_SIMULATED &&
-            !advice->is_assessed) {
-            continue; /* --details has it */
-        }
-        const char *worse = advice->kind == CS_ADVICE_NOT_SIMULATED
-                                ? cs_doc_fixed(layout->document, advice->is_assessed
-                                                                     ? CS_T_WEAK_IS_ASSESSED
-                                                                     : CS_T_WEAK_NOT_TRIED)
-                            : cs_has_side_effects(advice) ? advice->side_effects->text
-                                                          : NULL;
-        const char *text = cs_arena_printf(summary->words.arena, "%s.%s%s",
-                                           summary->changes[i].title, worse == NULL ? "" : " ",
-                                           worse == NULL ? "" : worse);
-        if (advice->worst != NULL && advice->worst->missed) {
-            text = cs_arena_printf(summary->words.arena, "%s %s", text,
-                                   cs_doc_fixed(layout->document, CS_T_WEAK_STAYS_MISSED));
-        }
-        cs_doc_text(layout->document, CS_INK_PLAIN, text);
-    }
-}
-
 void cs_weak_print_answer(struct cs_paper *paper, const struct cs_weak_report *report)
 {
     const struct cs_weak_layout layout = begin(paper, report);
@@ -70,7 +44,6 @@ void cs_weak_print_summary(struct cs_paper *paper, const struct cs_weak_report *
     const struct cs_weak_summary *summary = layout.summary;
     size_t count = report->points->n_findings;
     add_answer(&layout);
-    add_changes(&layout, 0, summary->n_flaws);
     cs_doc_gap(layout.document);
     if (summary->n_judged > 0) {
         cs_weak_add_verdicts(&layout);
@@ -78,13 +51,12 @@ void cs_weak_print_summary(struct cs_paper *paper, const struct cs_weak_report *
     }
     if (count > 0) {
         cs_weak_add_first_rows(&layout);
+        cs_weak_add_changes(&layout);
         cs_doc_gap(layout.document);
     }
-    cs_weak_add_text(&layout, CS_INK_PLAIN, summary->no_changes);
-    add_changes(&layout, summary->n_flaws, summary->n_changes);
     if (summary->verdict == CS_TARGET_MISSED) {
         cs_weak_add_text(&layout, CS_INK_PLAIN,
-                         cs_doc_fixed(layout.document, CS_T_FRONT_ASK_ASSESS));
+                         cs_doc_fixed(layout.document, CS_T_WEAK_ASK_ASSESS));
     }
     cs_doc_text(layout.document, CS_INK_FAINT, summary->basis);
     cs_weak_add_text(&layout, CS_INK_FAINT, report->points->operators);

@@ -22,6 +22,10 @@ bool cs_edit_join_subnets(struct cs_edit *edit);
  * NULL if they are in one place. */
 const char *cs_edit_third_place(struct cs_edit *edit);
 
+/* For a witness there: a routed network without nodes or slots, which is added if the design lacks
+ * it. */
+const char *cs_edit_third_network(struct cs_edit *edit);
+
 /* The slot of a machine of the design: nodes, then computers. `role` is as above. */
 struct cs_slot cs_slot_of(const struct cs_design *design, int machine, int role);
 

@@ -230,3 +230,28 @@ const char *cs_edit_third_place(struct cs_edit *edit)
     }
     return edit->added_place;
 }
+
+const char *cs_edit_third_network(struct cs_edit *edit)
+{
+    const struct cs_network *first = edit->from->networks, *end = first + edit->from->n_networks;
+    for (const struct cs_network *it = first; it < end; it++) {
+        bool is_free = it->routed_to != 0 && it->nodes == 0;
+        for (int i = 0; i < edit->n_slots; i++) {
+            is_free = is_free && !cs_same_name(it->name, edit->slots[i].network);
+        }
+        if (is_free) {
+            return it->name;
+        }
+    }
+    const char *name = cs_edit_name(edit, "Witness network ", 1);
+    cJSON *added = cs_edit_add(edit, edit->root, "Networks",
+                               "{'Name':$,'Role':3,'RoutedTo':[],'Interfaces':[]}", name);
+    for (const struct cs_network *it = first; it < end; it++) {
+        if (it->routed_to != 0) {
+            cs_edit_add(edit, added, "RoutedTo", "$", it->name);
+            cs_edit_add(edit, cs_edit_named(edit->root, "Networks", it->name), "RoutedTo", "$",
+                        name);
+        }
+    }
+    return name;
+}

@@ -40,7 +40,8 @@ struct choice {
     const struct cs_advice **advice;
 };
 
-/* Of several that remove a finding, the cheapest is kept; without prices, the first. */
+/* Of several that remove a finding, the first is kept. It gives way to a cheaper one that adds no
+ * more warnings. */
 static void try_candidate(const struct choice *choice, const struct cs_source *source,
                           const struct cs_candidate *candidate)
 {
@@ -52,7 +53,8 @@ static void try_candidate(const struct choice *choice, const struct cs_source *s
     struct cs_advice *advice = NULL;
     for (size_t i = 0; !change.adds_error && i < e->review->n_findings; i++) {
         const struct cs_candidate *rival = choice->candidates[i];
-        if ((rival != NULL && !cs_is_cheaper(design, candidate, rival)) ||
+        if ((rival != NULL && (!cs_is_cheaper(design, candidate, rival) ||
+                               change.n_warnings > choice->advice[i]->n_announces)) ||
             e->review->sorted[i]->check == CS_K_ASSUMED_UNSAID ||
             !removes(e->review, changed, e->review->sorted[i])) {
             continue;

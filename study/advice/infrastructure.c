@@ -345,38 +345,6 @@ bool cs_propose_route(const struct cs_evidence *e, int place, struct cs_candidat
 
 /* ---- Things that fail together ---- */
 
-/* The name of a routed network without nodes. One is added unless the design has it. */
-static const char *third_network(const struct cs_evidence *e, struct cs_candidate *c)
-{
-    const struct cs_design *design = e->scenario->design;
-    struct cs_text routes = {0};
-    for (int i = 0; i < design->n_networks; i++) {
-        const struct cs_network *network = &design->networks[i];
-        if (network->routed_to != 0 && network->nodes == 0) {
-            cs_text_free(&routes);
-            return network->name;
-        }
-        if (network->routed_to != 0) {
-            cs_text_puts(&routes, routes.length == 0 ? "" : ",");
-            cs_text_json(&routes, network->name);
-        }
-    }
-    const char *name = cs_unused_name(e, "Witness network ", 1);
-    cs_candidate_set(e->arena, c,
-                     cs_arena_printf(e->arena,
-                                     "{\"Name\":\"%s\",\"Role\":3,\"RoutedTo\":[%s],"
-                                     "\"Interfaces\":[]}",
-                                     name, cs_text_keep(e->arena, &routes)),
-                     "Networks[+]");
-    for (int i = 0; i < design->n_networks; i++) {
-        if (design->networks[i].routed_to != 0) {
-            cs_candidate_set(e->arena, c, name, "Networks[%s].RoutedTo[+]",
-                             design->networks[i].name);
-        }
-    }
-    return name;
-}
-
 /* A share that leaves a site also leaves its subnet. `computer` has it; NULL: none is known. */
 static void leave_subnet(const struct cs_evidence *e, int site, const struct cs_computer *computer,
                          struct cs_candidate *c)
@@ -386,7 +354,10 @@ static void leave_subnet(const struct cs_evidence *e, int site, const struct cs_
     if (!is_subnet_of(design, network, site) || design->networks[network].routed_to == 0) {
         return;
     }
-    const char *third = third_network(e, c);
+    struct cs_edit edit;
+    cs_edit_open(&edit, e->arena, e->source, e->made, design);
+    const char *third = cs_edit_third_network(&edit);
+    (void)cs_end_edit(&edit, c);
     cs_candidate_set(e->arena, c, third, "Quorum.Network");
     if (computer != NULL) {
         cs_candidate_set(e->arena, c, third, "Computers[%s].Network", computer->name);

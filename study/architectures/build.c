@@ -15,8 +15,7 @@ const struct cs_way_type cs_way_types[CS_WAYS] = {
      CS_T_WAY_##name,                                                                              \
      CS_T_WAY_##name##_NAME,                                                                       \
      CS_T_WAY_##name##_IS,                                                                         \
-     CS_T_WAY_##name##_VENDOR,                                                                     \
-     CS_T_WAY_##name##_SOURCE},
+     CS_T_WAY_##name##_VENDOR},
 #include "vocabulary/architectures.def"
 };
 

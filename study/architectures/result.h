@@ -22,7 +22,7 @@ struct cs_way_type {
     enum cs_way_id way;
     const char *id;
     bool is_documented;
-    enum cs_fixed_text title, name, description, vendor, source;
+    enum cs_fixed_text title, name, description, vendor;
 };
 
 /* A run that shows an outage of the compared service. */
@@ -116,8 +116,7 @@ struct cs_other_architecture {
     struct cs_way way;
     enum cs_other_reason {
         CS_OTHER_MEETS_MORE,
-        CS_OTHER_CHEAPER, /* it meets as many targets for less */
-        CS_OTHER_SMALLER, /* the same with fewer purchases, where prices are missing */
+        CS_OTHER_CHEAPER, /* it meets as many targets for less; without prices, fewer purchases */
         CS_OTHER_CLOSER, /* it does no worse for the targets, and has less downtime or costs less */
         CS_OTHER_UNPRICED,   /* whether it costs less depends on a missing price */
         CS_OTHER_DOCUMENTED, /* it costs the same, and Milestone documents it */

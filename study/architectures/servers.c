@@ -167,8 +167,11 @@ static void add_witness(struct cs_sketch *sketch)
     struct cs_slot server = {.network = edit->slots[0].network};
     if (!suits_disk(sketch)) {
         server.name = cs_edit_name(edit, "FILES", 1);
-        server.address = cs_edit_address(edit, edit->slots, FILE_SERVER);
         server.place = cs_edit_third_place(edit);
+        /* The subnet of one place would take the witness with it. */
+        const bool is_apart = server.place != NULL && edit->slots[1].network != server.network;
+        server.network = is_apart ? cs_edit_third_network(edit) : server.network;
+        server.address = cs_edit_address(edit, is_apart ? &server : edit->slots, FILE_SERVER);
         cs_edit_computer(edit, &server, "Witness share");
     }
     cs_edit_witness(edit, suits_disk(sketch) ? CS_QUORUM_DISK : CS_QUORUM_FILE_SHARE,

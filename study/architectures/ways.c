@@ -501,9 +501,9 @@ static enum cs_other_reason reason_for(const struct finding *f, const struct cs_
         return score.is_settled && !present->type->is_documented ? CS_OTHER_DOCUMENTED
                                                                  : CS_OTHER_CLOSER;
     }
-    return way->price.unpriced == 0 && way->price.cents <= present->price.cents ? CS_OTHER_CHEAPER
-           : way->price.purchases < present->price.purchases                    ? CS_OTHER_SMALLER
-                                                                                : CS_OTHER_UNPRICED;
+    const bool costs_less = way->price.unpriced == 0 && way->price.cents <= present->price.cents;
+    return costs_less || way->price.purchases < present->price.purchases ? CS_OTHER_CHEAPER
+                                                                         : CS_OTHER_UNPRICED;
 }
 
 static const struct cs_other_architecture *describe(const struct finding *f,

@@ -120,7 +120,7 @@ static bool stand_alike(const struct cs_goal_standing *one, const struct cs_goal
         const struct cs_single_standing *a = &one->after[type];
         const struct cs_single_standing *b = &other->after[type];
         alike = a->value == b->value && a->lasts == b->lasts && a->n_missed_by == b->n_missed_by &&
-                a->misses == b->misses;
+                a->misses == b->misses && a->servers == b->servers;
     }
     return alike;
 }

@@ -31,13 +31,13 @@ struct cs_service_goal {
     const char *service;
 };
 
-/* Whether a limit that `from` misses is missed by less in `to`, or less often. */
+/* Whether a limit that `from` misses is missed by less in `to`, less often, or on fewer servers. */
 static inline bool cs_is_nearer(const struct cs_single_standing *from,
                                 const struct cs_single_standing *to)
 {
     return from->result == CS_TARGET_MISSED &&
            (to->n_missed_by < from->n_missed_by || to->misses < from->misses ||
-            (from->lasts ? !to->lasts : to->value < from->value));
+            to->servers < from->servers || (from->lasts ? !to->lasts : to->value < from->value));
 }
 
 /* How a design stands with a goal. */

@@ -106,6 +106,9 @@ static void add_mark(struct cs_single_standing *standing, const struct mark *mar
             .tasks = is_forced ? mark->outage.tasks : 0};
     }
     standing->tasks |= standing->result == CS_TARGET_MET ? mark->outage.tasks : 0;
+    if (mark->outage.missed && mark->outage.lasts && mark->outage.servers > standing->servers) {
+        standing->servers = mark->outage.servers;
+    }
     standing->limit = limit;
     standing->n_failures += mark->count;
     standing->n_missed_by += mark->outage.missed ? mark->count : 0;

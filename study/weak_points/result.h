@@ -135,6 +135,8 @@ struct cs_single_standing {
     bool is_narrow;     /* the limit for outages is met, but a rare run may miss it */
     bool is_always_out; /* also without a failure */
     size_t n_failures, n_missed_by;
+    size_t
+        servers; /* the most that one failure leaves down until somebody acts, beyond the limit */
     bool takes_control_room; /* the worst failure does, so only the other ones are judged */
     /* A limit for video counts only the loss of all of it. This is the most recording servers that
      * one failure leaves without a replacement for longer than a limit that is met. */

@@ -92,21 +92,61 @@ static void explain(const struct cs_weak_search *search, const struct cs_class_m
     }
 }
 
+static bool rarely_loses(const struct cs_sizing_service *service)
+{
+    return service->target.losses > 0.0 && service->target.losses < RARE_PER_YEAR;
+}
+
+static bool has_service(const struct cs_subject *subject, const char *service)
+{
+    bool has = false;
+    for (size_t i = 0; i < subject->n_services; i++) {
+        has = has || cs_same_text(subject->services[i], service);
+    }
+    return has;
+}
+
+/* False when the user interrupted it. */
+static bool explain_losses(struct cs_arena *arena, struct cs_single_trial trial,
+                           struct cs_sizing *sizing)
+{
+    const struct cs_goals goals = cs_goals_of(arena, trial.scenario);
+    const struct cs_judged judged = cs_judged_new(arena, &goals);
+    if (!cs_stand_in_failures(arena, &goals, trial, judged)) {
+        return false;
+    }
+    for (size_t g = 0; g < goals.count; g++) {
+        const bool is_met = goals.list[g].kind == CS_GOAL_DATA_LOSS &&
+                            judged.standings[g].result == CS_TARGET_MET &&
+                            !judged.standings[g].all.is_narrow;
+        for (size_t i = 0; is_met && i < sizing->n_services + sizing->n_pools; i++) {
+            struct cs_sizing_service *it = &sizing->services[i];
+            if (rarely_loses(it) &&
+                has_service(&goals.subjects[goals.list[g].subject], member_of(sizing, it, 0))) {
+                it->target.met_alone |= 1U << CS_AFTER_TYPES;
+            }
+        }
+    }
+    return true;
+}
+
 bool cs_rare_misses_explain(const struct cs_source *source, struct cs_changes changes,
                             const struct cs_scenario *simulated, const struct cs_workers *workers,
                             struct cs_sizing *sizing)
 {
     size_t count = sizing->n_services + sizing->n_pools;
     unsigned types = 0;
+    bool has_losses = false;
     for (size_t i = 0; i < count; i++) {
         const struct cs_sizing_service *service = &sizing->services[i];
+        has_losses = has_losses || rarely_loses(service);
         unsigned limits = rarely_exceeded(sizing, service);
         if (limits != 0) {
             types |= types_of(cs_target_of(simulated->design, member_of(sizing, service, 0)),
                               limits);
         }
     }
-    if (types == 0) {
+    if (types == 0 && !has_losses) {
         return true;
     }
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
@@ -114,7 +154,9 @@ bool cs_rare_misses_explain(const struct cs_source *source, struct cs_changes ch
     CS_ASSERT(loaded != NULL);
     struct cs_scenario scenario = *cs_targets_take_over(arena, loaded, simulated->design);
     scenario.seed = simulated->seed;
-    const struct cs_weak_search *search = cs_weak_search_some(arena, &scenario, workers, types);
+    const struct cs_weak_search *search = types == 0 ? NULL
+                                                     : cs_weak_search_some(arena, &scenario,
+                                                                           workers, types);
     const struct cs_class_member *classes = cs_classes_of(arena, scenario.design);
     for (size_t i = 0; search != NULL && i < count; i++) {
         struct cs_sizing_service *service = &sizing->services[i];
@@ -122,6 +164,9 @@ bool cs_rare_misses_explain(const struct cs_source *source, struct cs_changes ch
             explain(search, classes, sizing, service);
         }
     }
+    const struct cs_single_trial trial = {&scenario, NULL, false, workers};
+    const bool is_whole = (types == 0 || search != NULL) &&
+                          (!has_losses || explain_losses(arena, trial, sizing));
     cs_arena_free(arena);
-    return search != NULL;
+    return is_whole;
 }

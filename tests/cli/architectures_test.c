@@ -27,8 +27,9 @@ Test(architectures, a_small_lead_is_not_paid_for_and_the_choice_is_close)
 
 Test(architectures, the_first_screen_has_the_design_as_it_is_and_the_changes_of_the_choice)
 {
-    expect(SERVER COMPARE "--width 900 >s; grep -c -e '^Choose a' -e '^  As designed .* hardware "
-                          "failure' -e '^  Failover pair .*Express' -e 'Changes: .*Monitor' s",
+    expect(SERVER COMPARE
+           "--width 900 >s; grep -c -e '^Choose a' -e '^  As designed .* hardware "
+           "failure' -e '^  Failover pair .*Express' -e '^   *Monitor the services' s",
            0, "4\n");
 }
 
@@ -137,7 +138,8 @@ Test(architectures, the_migration_has_a_price_and_a_budget_its_ceiling)
            0, "\"14,700\"");
     expect("rm d.json; @ init design d.json --template failover-pair >o; " COMPARE TWO_WAYS
            "--price node=9000 --price failover-licence=700 --budget 100 --width 900",
-           0, "budget of 100 is on top of the present architecture: 9,800 in all");
+           0,
+           "budget of 100 is on top of what the present architecture needs at least: 9,800 in all");
 }
 
 Test(architectures, a_budget_rules_out_a_way_and_a_missing_price_does_not_hide_one)
@@ -237,8 +239,10 @@ Test(architectures, assess_changes_it_if_nothing_else_meets_a_target)
 Test(architectures, assess_names_the_risk_of_a_pair_and_guesses_no_cost)
 {
     expect(CLUSTER ASSESS "--target 'Log in=99.96%' --width 900 >o; cat o", 0,
-           "Another architecture needs fewer purchases, if nothing is bought yet.");
-    expect("cat o", 0, "Failover pair: After a network failure, two servers can lead at once");
+           "If nothing is bought yet, it needs 2 purchases in all; your architecture with SQL "
+           "Standard needs 5 "
+           "purchases.");
+    expect("cat o", 0, "a network failure can make both servers lead");
 }
 
 Test(architectures, assess_changes_it_if_that_is_cheaper)
@@ -246,12 +250,11 @@ Test(architectures, assess_changes_it_if_that_is_cheaper)
     expect(CLUSTER ASSESS MIRROR_ONLY "--price architecture:failover-pair=6000 " OTHER, 0,
            "[\"reachable\",\"failover-pair\",\"cheaper\",\"EUR 6,000\"]");
     expect(ASSESS MIRROR_ONLY
-           "--price architecture:failover-pair=6000 --json | jq .summary.sentence",
-           0, "Another architecture costs less in total.");
+           "--price architecture:failover-pair=6000 --json | jq .architecture.headline",
+           0, "A failover pair (");
     expect(ASSESS MIRROR_ONLY
-           "--price architecture:failover-pair=6000 --width 900 | "
-           "grep -A2 '^  Beyond the present' | grep -o '(present)\\|Failover pair\\|EUR [0-9,]*'",
-           0, "(present)\nEUR 18,000\nFailover pair\nEUR 6,000\n");
+           "--price architecture:failover-pair=6000 --width 900 | grep '^A failover pair'",
+           0, "Moving to it needs EUR 6,000, instead of EUR 18,000.");
     expect(ASSESS MIRROR_ONLY "--price architecture:failover-pair=20000 " OTHER, 0,
            "[\"reachable\",\"availability-group\",\"unpriced\",null]");
 }
@@ -360,8 +363,9 @@ Test(architectures, one_of_two_control_rooms_survives_the_loss_of_a_room)
            0, "1 of 1");
 }
 
-#define LOSS     "--target 'Configuration=data loss 1h' "
-#define CHECKERS "--forbid architecture --width 900 | grep -c 'Changes: .*split-brain checker'"
+#define LOSS "--target 'Configuration=data loss 1h' "
+#define CHECKERS                                                                                   \
+    "--forbid architecture --width 900 | grep -cE '^  (Changes)?   *[A-Z].*split-brain checker'"
 
 Test(architectures, a_pair_gets_a_checker_only_if_it_then_misses_fewer_limits)
 {

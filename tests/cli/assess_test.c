@@ -107,12 +107,11 @@ Test(assess, each_step_has_a_figure_for_each_target_as_given)
         "@ assess d.json --years 300 --jobs 1 " ONLY_STANDBY "--target 'Log in=99.9%' "
         "--forbid architecture --target Recording=99.99% --report r.md --json >a; "
         "jq -r '(.givenTargets | length, .[1].service), (.summary | .headline, .subjects[].name, "
-        "(.steps[] | .figures[0], .reason))' a",
+        "(.steps[] | .figures[0]))' a; grep -o '| computer hardware failures |' r.md",
         0,
         "2\nclient/Recording\nThe design misses 1 of 2 targets. With 1 change, both targets are "
         "met under the assumptions.\nLog in\n"
-        "Recording (each of 3 servers)\nthe same\nChange 1 reduces the downtime from computer "
-        "hardware failures.\n");
+        "Recording (each of 3 servers)\nthe same\n| computer hardware failures |\n");
     expect("grep -c '^| Causes as designed' r.md; grep -c REC2.*misses r.md; "
            "for side in before after; do c=$(jq -r .$side.campaign a); eval \"@ ${c#clustersim} "
            "--json\" | "
@@ -170,7 +169,9 @@ Test(assess, a_budget_buys_the_best_that_fits_and_names_what_more_would_buy)
            0, "250000\nout of reach for EUR 3,000\n\"EUR 6,500\n");
     expect(ASSESS "--target App=99.992% --budget 3000 --json | jq -r .summary.budget | grep -o "
                   "'may not fit.*'",
-           0, "may not fit: switch:Public.\n");
+           0,
+           "may not fit: Add a second switch to network Public, with teamed adapters "
+           "(switch:Public).\n");
     expect(ASSESS PRICES "--set Assessment.Budget=3000 --json | jq .after.price.cents", 0,
            "250000\n");
 }

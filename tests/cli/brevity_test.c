@@ -29,7 +29,7 @@ Test(brevity, an_assessment_has_the_test_plan_on_request)
     expect(
         DESIGN(
             "4") "for level in '' --full; do @ assess d.json --years 20 $level --report r.md >o; "
-                 "grep -c 'no generated plan has run on a real cluster' r.md; done",
+                 "grep -c 'none has run on a real cluster' r.md; done",
         0, "0\n1\n");
 }
 
@@ -42,7 +42,7 @@ Test(brevity, a_setting_that_the_choice_does_without_is_named_with_its_saving)
 {
     expect("@ init design d.json --nodes SRV --target 'Log in=99.9%' >o; "
            "for without in witness monitoring; do @ compare d.json --architectures --years 100 "
-           "--forbid $without --width 900 | grep -c 'Optional: Monitor.*saves .* a year'; "
+           "--forbid $without --width 900 | grep -c 'Optional  *Monitor.*saves .* a year'; "
            "done; true",
            0, "1\n0\n");
 }

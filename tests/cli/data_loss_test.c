@@ -102,9 +102,9 @@ Test(data_loss, no_advice_promises_a_target_that_it_meets_only_by_luck)
            "@ run d.json --fault 'PowerLoss REC6' --runs 3 --width 900",
            1, "Recommendation: Give each recording server a hot standby");
     expect("@ weak-points d.json --single-only --width 900", 1,
-           "Add another failover recording server (1 purchase). A target stays missed.");
+           "Add another failover recording server. A target stays missed.");
     expect("@ campaign d.json --years 200 --report r.md >o; grep -A1 'Add another failover' r.md",
-           0, "This alone does not meet the target.");
+           0, "This alone meets no target that is missed.");
     expect("cat o", 0, "at what cost: clustersim assess");
 }
 

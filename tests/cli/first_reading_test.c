@@ -93,7 +93,7 @@ Test(first_reading, a_standby_for_an_edition_without_failover_recording_has_a_wa
 Test(first_reading, weak_points_names_the_data_at_risk_without_a_target_for_it)
 {
     expect(INIT("--template failover-pair") "@ weak-points d.json --single-only" WIDE, 0,
-           "the changes of one are then lost. A heartbeat cable");
+           "heartbeat cable, a network failure can make both servers lead, which loses changes");
     expect(INIT("--template xprotect --nodes S") "@ weak-points d.json --single-only" WIDE, 0,
            "The databases can lose 24 h of changes. Cause: ");
 }
@@ -102,7 +102,7 @@ Test(first_reading, an_assessment_names_a_split_brain_among_the_remaining_risks)
 {
     expect(INIT("--template failover-pair") "@ assess d.json --years 20 --target 'Log in=99%' "
                                             "--report r.md >o; grep -A9 '^## Remaining' r.md",
-           0, "two servers can lead at once");
+           0, "can make both servers lead");
 }
 
 Test(first_reading, a_met_target_for_data_says_nothing_about_an_outage)
@@ -230,24 +230,16 @@ Test(first_reading, a_what_if_lasts_until_its_limit_is_decided)
 Test(first_reading, weak_points_shows_lost_recording_without_a_target_for_it)
 {
     expect(
-        INIT("--template failover-pair --recording-servers 4 --target 'Log in=5m'") "@ weak-points "
-                                                                                    "d.json "
-                                                                                    "--single-"
-                                                                                    "only" WIDE
-                                                                                    " | grep -c "
-                                                                                    "-e 'Recording "
-                                                                                    "on 1 of 4 "
-                                                                                    "servers.*"
-                                                                                    "until repair' "
-                                                                                    "-e 'cost: "
-                                                                                    "clustersim "
-                                                                                    "assess'",
+        "@ init design d.json --template failover-pair --recording-servers 4 --target 'Log in=5m' "
+        ">o; @ weak-points d.json --single-only" WIDE
+        " | grep -c -e 'Recording on 1 of 4 servers.*until repair' -e 'targets: clustersim assess'",
         0, "2\n");
 }
 
 Test(first_reading, another_architecture_counts_the_changes_that_it_needs)
 {
-    expect(SERVER "@ assess d.json --years 100" WIDE, 1, "Failover pair, with 1 change ");
+    expect(SERVER "@ assess d.json --years 100" WIDE, 1,
+           "A failover pair (SQL Express, 1 change) meets");
 }
 
 Test(first_reading, each_of_several_designs_has_a_verdict_on_all_its_targets)
@@ -322,12 +314,13 @@ Test(first_reading, no_server_is_named_for_the_users_of_a_split_brain)
 
 Test(first_reading, advice_has_the_same_cost_on_every_screen)
 {
-    expect(SERVER "for costs in '{}' '{\"standby\":\"EUR 700\"}'; do "
-                  "{ @ check d.json --set \"Costs=$costs\"" WIDE "; "
-                  "@ weak-points d.json --single-only --set \"Costs=$costs\"" WIDE "; "
-                  "@ run d.json --fault 'PowerLoss REC1' --set \"Costs=$costs\"" WIDE
-                  "; } | grep 'Add a shared failover' | grep -oE '(1 purchase|EUR 700)\\)'; done",
-           0, "1 purchase)\n1 purchase)\n1 purchase)\nEUR 700)\nEUR 700)\nEUR 700)\n");
+    expect(SERVER
+           "for costs in '{}' '{\"standby\":\"EUR 700\"}'; do "
+           "{ @ check d.json --set \"Costs=$costs\"" WIDE "; "
+           "@ weak-points d.json --single-only --set \"Costs=$costs\"" WIDE "; "
+           "@ run d.json --fault 'PowerLoss REC1' --set \"Costs=$costs\"" WIDE
+           "; } | grep 'Add a shared failover' | grep -oE '(1 purchase|EUR 700)(\\)|$)'; done",
+           0, "1 purchase)\n1 purchase\n1 purchase)\nEUR 700)\nEUR 700\nEUR 700)\n");
 }
 
 Test(first_reading, a_faulty_update_of_replicas_is_not_taken_for_a_stopped_instance)

@@ -65,10 +65,10 @@ Test(misreading, a_choice_names_its_target_and_what_breaks_a_tie)
         "@ compare d.json --architectures --years 100 --forbid shared-storage --report r.md " FIND
         "-e 'wins a tie' -e 'Target: Log in (30 min' -e 'Times are for log-in at'",
         "wins a tie\nTarget: Log in (30 min\nTimes are for log-in at\n");
-    expect(
-        "@ assess d.json --years 100 --forbid shared-storage --report r.md " FIND
-        "-e 'as well or better' -e 'and Milestone documents it' -e '^| Failover pair | Standard'",
-        "and Milestone documents it\n| Failover pair | Standard\n");
+    expect("@ assess d.json --years 100 --forbid shared-storage --report r.md " FIND
+           "-e 'as well or better' -e 'because Milestone documents it' -e 'A failover pair (SQL "
+           "Standard'",
+           "A failover pair (SQL Standard\nbecause Milestone documents it\n");
 }
 
 Test(misreading, misses_by_overlaps_are_counted_apart)
@@ -165,7 +165,7 @@ Test(misreading, a_target_for_video_says_that_it_ignores_single_servers)
 Test(misreading, the_loss_of_the_control_room_still_gets_advice_for_recording)
 {
     expect(TWO_SITES "@ weak-points d.json --single-only --jobs 1 --report r.md " FIND
-                     "'Add a pool.*(no. 1,' | wc -l",
+                     "'^| 1, [0-9]* | Add a pool' | wc -l",
            "1\n");
 }
 
@@ -322,9 +322,10 @@ Test(misreading, a_guessed_place_is_neither_a_fact_nor_a_flaw)
 {
     expect("printf 'Recorder,Room\\nR1,Hall\\nR2,Shed\\n' >t.csv; "
            "@ init design d.json --template failover-pair --recorders t.csv >o 2>&1; "
-           "{ @ check d.json --width 900; @ weak-points d.json --single-only; } | "
-           "grep -o -e 'nodes are assumed to be in Hall' -e 'Correct first' | uniq",
-           "nodes are assumed to be in Hall\n");
+           "{ @ check d.json --width 900; @ weak-points d.json --single-only --json | jq -r "
+           "'.summary.changes[] | \"flaw \\(.flaw)\"'; } | "
+           "grep -o -e 'nodes are assumed to be in Hall' -e '^flaw .*' | uniq",
+           "nodes are assumed to be in Hall\nflaw false\n");
 }
 
 Test(misreading, a_recovery_site_does_not_burden_its_own_architecture)

@@ -31,3 +31,119 @@ Test(one_answer, a_bare_amount_has_the_currency_of_the_others)
            "| LC_ALL=C sort -u",
            0, "EUR 6,000\nEUR 6,000\nbudget of EUR 5,000\n");
 }
+
+Test(one_answer, a_rebuilt_cluster_has_its_witness_in_a_third_subnet)
+{
+    expect(
+        "for draft in '--witness-in C' '--witness-in A --control-room A,B'; do rm -rf w; "
+        "@ init design d.json --force --template xprotect --nodes A1,A2,B1,B2 --sites 2 $draft >o; "
+        "@ compare d.json --architectures --years 20 --save-designs w >o; "
+        "jq -r .Quorum.Network w/availability-group.json; done",
+        0, "Public C\nWitness network 1\n");
+}
+
+#define HOSPITAL                                                                                   \
+    "@ init design d.json --template xprotect --sql availability-group --rooms 2 --witness-in A "  \
+    "--recording-servers 6 --standby-pool 1 --target 'Log in=room 5m' --target 'Recording=room "   \
+    "5m' >o; "
+#define WITHIN_BUDGET                                                                              \
+    "@ assess d.json --years 20 --forbid architecture --price standby=8000 --budget 39000 "
+
+Test(one_answer, a_price_does_not_make_check_move_a_problem)
+{
+    expect(HOSPITAL "@ check d.json --set Costs.node=8000 --width 900", 0,
+           "stops if it fails. Move the witness share");
+    expect("@ init design --template xprotect --witness none | @ check - --width 900", 0,
+           "no witness. Use a file share witness");
+}
+
+Test(one_answer, a_purchase_for_a_missed_limit_names_that_failure)
+{
+    expect(HOSPITAL WITHIN_BUDGET "--price witness-place=500 --width 900 | grep ' Add a pool'", 0,
+           "room failures, but only in part");
+}
+
+Test(one_answer, a_document_names_unpriced_changes_by_title)
+{
+    expect(HOSPITAL WITHIN_BUDGET
+           "--width 900 --report r.md >o; grep -c 'may not fit: .*Move the witness' r.md",
+           0, "1\n");
+}
+
+Test(one_answer, the_main_difference_has_the_direction_of_the_total)
+{
+    expect("@ init design a.json --template xprotect --controllers 2 >o; @ init design b.json "
+           "--template failover-pair >o; "
+           "@ compare a.json b.json --years 1000 --width 900 | grep -o -e ' saves' -e 'Main "
+           "difference: [a-z]*'",
+           0, " saves\nMain difference: disk\n");
+}
+
+Test(one_answer, the_row_that_loses_footage_is_shown)
+{
+    expect("@ init design d.json --template xprotect --recording-servers 2 --hot-standbys 2 "
+           "--target 'Log in=99.9%' --target 'Recording=data loss 0s after a server failure' >o; "
+           "@ weak-points d.json --single-only --width 900 >s; n=$(sed -n 's/.*See no. "
+           "\\([0-9]*\\).*/\\1/p' s); grep -c \"^ *$n  Computer hardware\" s",
+           0, "1\n");
+}
+
+Test(one_answer, the_page_names_the_designs_of_a_comparison)
+{
+    expect("@ init design d.json >o; @ compare d.json --with Cluster.SameSubnetThreshold=10 --as "
+           "Quick --years 20 --json | jq -r '.. | .blocks? // empty | .[].text'",
+           0, "Design B: Quick\n");
+}
+
+/* No repair takes more than two days, so a longer outage is a role that nothing starts. */
+Test(one_answer, no_role_stays_offline_after_an_arbitration)
+{
+    expect("for roles in sql xprotect; do for witness in cloud disk; do "
+           "@ init design d.json --force --template $roles --nodes A,B,C --recovery-site --witness "
+           "$witness >o; "
+           "@ campaign d.json --years 300 --method plain --set Failures.NetworkPause.Every=10d "
+           "--json | "
+           "jq '[.. | .longest_us? | numbers] | max / 864e8 < 4'; done; done",
+           0, "true\ntrue\ntrue\ntrue\n");
+}
+
+/* N3 has no vote and holds the witness, so N1 and the owner challenge it at the same instant. */
+Test(one_answer, the_winner_of_a_witness_starts_the_losers_role)
+{
+    expect("jq '{design: ., until: \"20m\", changes: {Quorum: {QuorumType: "
+           "\"NodeAndCloudMajority\", Network: \"Public\"}, \"Nodes[N3].NodeWeight\": 0, "
+           "\"Groups[Cluster Group].OwnerNode\": \"N3\", \"Groups[App].OwnerNode\": \"N2\"}, "
+           "actions: [({at: \"10m\", value: 1000000}, {at: \"10m24s\", value: 0}) + {do: "
+           "\"LosePackets\", network: .Networks[].Name}]}' " CS_SOURCE_DIR
+           "/scenarios/designs/quorum-3.json >s.json; @ run s.json --runs 1",
+           0, "App is unavailable for 18 s.");
+}
+
+/* If the site returns after forced quorum, the cluster retries more often than the operator
+ * decides. */
+Test(one_answer, retries_do_not_put_off_a_forced_failover)
+{
+    expect("@ init design d.json --template sql --recovery-site --windows 2022 >o; "
+           "@ campaign d.json --years 300 --method plain --set Failures.SitePower.Every=30d --set "
+           "OperatorReaction=30m --json | "
+           "jq '[.. | .longest_us? | numbers] | max / 864e8 < 4'",
+           0, "true\n");
+}
+
+Test(one_answer, footage_that_only_overlaps_lose_is_called_so)
+{
+    expect("@ init design d.json --template xprotect --recording-servers 2 --hot-standbys 2 "
+           "--target 'Recording=data loss 60s after a server failure' >o; "
+           "@ campaign d.json --years 1000 --set 'Failures.ComputerHardware.Every=exponential(1y)' "
+           "--width 300",
+           0, "Missed only when failures overlap");
+}
+
+Test(one_answer, a_sweep_warns_only_of_a_setting_that_never_has_an_effect)
+{
+    expect(
+        "@ init design d.json --template xprotect --nodes S >o; for values in 1m,5m 1m,5m,4h; do "
+        "@ sweep d.json --years 10 --vary OperatorReaction=$values --width 900 | grep -c 'has no "
+        "effect'; done; true",
+        0, "1\n0\n");
+}

@@ -183,6 +183,20 @@ static void has(const char *text, const char *part)
     cr_expect(strstr(text, part) != NULL, "\"%s\" is missing in:\n%.3000s", part, text);
 }
 
+/* The table of recommendations, with one blank between its cells. */
+static const char *recommendations(void)
+{
+    static char text[1000];
+    const char *at = strstr(screen(), "For no.");
+    size_t length = 0;
+    for (; at != NULL && *at != '\0' && length + 1 < sizeof text; at++) {
+        text[length] = *at;
+        length += at[0] != ' ' || at[1] != ' ';
+    }
+    text[length] = '\0';
+    return text;
+}
+
 static void lacks(const char *text, const char *part)
 {
     cr_expect(strstr(text, part) == NULL, "\"%s\" is in:\n%.3000s", part, text);
@@ -207,8 +221,7 @@ Test(weak_report, the_first_screen_has_the_worst_of_each_list_and_what_to_change
         "Log in: 2 min 3 s",
         "7  N6 loses power, then N39",
         "8  N7 loses power",
-        "Recommended for no. 1, 3: Add a controller (no purchase).",
-        "It makes 2 of 40 single failures worse.",
+        "1, 3     Add a controller. It makes 2 of 40 single failures worse.  no purchase",
         "40 failures, 1,600 pairs",
         "Failure rates: assumed",
         "--show 1",
@@ -245,10 +258,10 @@ Test(weak_report, two_changes_are_for_single_failures_and_one_is_for_the_worst_p
         lists[i] = (struct cs_advice_list){&own[i], 1};
         findings[i].advice = &lists[i];
     }
-    cr_expect_eq(count_of(screen(), "Recommended"), 3);
-    has(screen(), "for no. 1: N0 (no purchase).");
-    has(screen(), "for no. 2: N1 (no purchase).");
-    has(screen(), "for no. 7: N6 (no purchase).");
+    cr_expect_eq(count_of(recommendations(), "no purchase"), 3);
+    has(recommendations(), "\n 1 N0.");
+    has(recommendations(), "\n 2 N1.");
+    has(recommendations(), "\n 7 N6.");
     has(file("a.md"), "It costs money. It makes 2 of 40 single failures worse.");
 }
 
@@ -265,8 +278,8 @@ Test(weak_report, a_flaw_comes_first_and_nothing_is_bought_for_a_negligible_row)
     own[1].purchases = 1;
     findings[5].advice = &lists[0];
     findings[SINGLES].advice = &lists[1];
-    has(screen(), "Free to correct, for no. 6: Undo it (FailoverThreshold).");
-    has(screen(), "for no. 7: Buy a node (EUR 9).");
+    has(recommendations(), "Cost\n 6 Undo it (FailoverThreshold).");
+    has(recommendations(), "\n 7 Buy a node. It makes 2 of 40 single failures worse. EUR 9");
     has(file("a.json"), "\"shown\":[6,1,2,3");
     findings[SINGLES].per_year = 0.001;
     findings[SINGLES].downtime_per_year = (double)CS_SECOND;

@@ -59,6 +59,25 @@ void cs_tell_way_choice(struct cs_document *document, const struct cs_architectu
                     cs_say_way_reason(document, all));
 }
 
+/* Rows of facts: the way's purchases, changes and risks. */
+static void tell_needs(struct cs_document *document, const struct cs_architectures *all,
+                       const struct cs_way *way)
+{
+    const char *purchases = cs_say_upgrades(document, way->purchases, way->n_purchases, ", ");
+    cs_doc_fact(document, CS_T_WAYS_ROW_BUY,
+                purchases == NULL ? NULL : cs_doc_sentence(document, purchases));
+    for (size_t i = 0; i < way->n_improvements; i++) {
+        cs_doc_add(document, i > 0 ? "" : cs_doc_fixed(document, CS_T_WAYS_IMPROVEMENTS),
+                   CS_INK_FAINT, 0);
+        cs_tell_cell(document, cs_say_upgrades(document, &way->improvements[i], 1, ""));
+    }
+    const bool is_narrow = way == all->choice && all->has_deciding_goal && 2 * way->chances.all < 1;
+    cs_doc_fact(document, is_narrow ? CS_T_WAYS_FOR_MARGIN : CS_T_WAYS_OPTIONAL,
+                cs_say_way_reserve(document, way));
+    cs_doc_fact(document, CS_T_WAYS_RISKS,
+                cs_say_way_risks(document, way, all->subjects, all->goals, all->n_goals));
+}
+
 void cs_tell_way_summary(struct cs_document *document,
                          const struct cs_sizing_comparison *comparison)
 {
@@ -69,8 +88,11 @@ void cs_tell_way_summary(struct cs_document *document,
     const struct cs_architectures *all = comparison->architectures;
     const char *notes[CS_WAY_NOTES];
     cs_say_way_notes(document, comparison, notes);
-    cs_tell_optional(document, CS_INK_PLAIN, notes[0]);
-    cs_tell_optional(document, CS_INK_PLAIN, cs_say_way_certainty(document, all));
+    cs_doc_gap(document);
+    cs_doc_facts(document);
+    tell_needs(document, all, all->choice);
+    cs_doc_fact(document, CS_T_WAYS_HOW_SURE, cs_say_way_certainty(document, all));
+    (void)cs_doc_drop_if_empty(document);
     cs_doc_section(document, "architectures", CS_T_WAYS_TABLE);
     cs_tell_optional(document, CS_INK_PLAIN, say_targets(document, all));
     tell_table(document, all, outages, CS_LEN(outages));
@@ -183,11 +205,11 @@ static const char *say_misses(const struct cs_document *words, const struct cs_w
     return text;
 }
 
-static void tell_way(struct cs_document *document, const struct cs_way *way, size_t n_goals)
+static void tell_way(struct cs_document *document, const struct cs_architectures *all,
+                     const struct cs_way *way)
 {
     enum { CAUSES = 3 };
     const char *causes = NULL, *points = NULL;
-    const char *purchases = cs_say_upgrades(document, way->purchases, way->n_purchases, ", ");
     for (size_t i = 0; i < way->causes.count && i < CAUSES; i++) {
         causes = cs_join(document, causes, "; ",
                          cs_say_with(document,
@@ -202,13 +224,10 @@ static void tell_way(struct cs_document *document, const struct cs_way *way, siz
     cs_doc_facts(document);
     cs_doc_fact(document, CS_T_WAYS_CAUSES, causes);
     cs_doc_fact(document, CS_T_WAYS_ROW_POINTS, points);
-    cs_doc_fact(document, CS_T_WAYS_MISSED_AFTER, say_misses(document, way, n_goals));
-    cs_doc_fact(document, CS_T_WAYS_ROW_BUY,
-                purchases == NULL ? NULL : cs_doc_sentence(document, purchases));
-    cs_doc_fact(document, CS_T_WAYS_IMPROVEMENTS,
-                cs_say_upgrades(document, way->improvements, way->n_improvements, "; "));
-    cs_doc_fact(document, CS_T_WAYS_OPTIONAL, cs_say_way_reserve(document, way));
-    cs_doc_fact(document, CS_T_WAYS_VENDOR, cs_doc_fixed(document, way->type->source));
+    cs_doc_fact(document, CS_T_WAYS_MISSED_AFTER, say_misses(document, way, all->n_goals));
+    if (way != all->choice) {
+        tell_needs(document, all, way);
+    }
 }
 
 void cs_tell_way_failures(struct cs_document *document, const struct cs_architectures *all)
@@ -254,7 +273,7 @@ void cs_tell_ways(struct cs_document *document, const struct cs_sizing_compariso
     cs_doc_section(document, "ways", CS_T_WAYS_EACH);
     cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_WAYS_FAIRNESS));
     for (size_t i = 0; i < all->n_ways; i++) {
-        tell_way(document, &all->ways[i], all->n_goals);
+        tell_way(document, all, &all->ways[i]);
         if (is_terminal) {
             tell_commands(document, comparison, &all->ways[i]);
         }

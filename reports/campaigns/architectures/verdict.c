@@ -54,7 +54,8 @@ static enum cs_fixed_text ground_of(const struct cs_architectures *all)
     }
     for (size_t i = 0; i < all->n_ways; i++) {
         if (all->ways[i].budget != CS_BUDGET_KEPT) {
-            return CS_T_WAYS_BEST_IN_BUDGET;
+            return all->reason == CS_CHOICE_PRICE && all->n_equals > 1 ? CS_T_WAYS_LEAST_IN_BUDGET
+                                                                       : CS_T_WAYS_BEST_IN_BUDGET;
         }
     }
     if (all->reason == CS_CHOICE_PRICE) {
@@ -107,7 +108,13 @@ const char *cs_say_way_risks(const struct cs_document *words, const struct cs_wa
                         {"list", cs_say_tasks(words->arena, words->cover->language, tasks)}));
         }
     }
-    return text;
+    if (way->cannot_grow) {
+        text = cs_join(words, text, " ",
+                       CS_SAID(words, CS_T_WAYS_NO_GROWTH,
+                               {"count", cs_doc_number(words, CS_EXPRESS_CAMERAS)}));
+    }
+    return cs_join(words, text, " ",
+                   way->type->is_documented ? NULL : cs_doc_fixed(words, CS_T_WAYS_UNDOCUMENTED));
 }
 
 const char *cs_say_way_reason(const struct cs_document *words, const struct cs_architectures *all)
@@ -137,11 +144,7 @@ const char *cs_say_way_reason(const struct cs_document *words, const struct cs_a
                        CS_SAID(words, CS_T_WAYS_CEILING, {"budget", all->budget->text},
                                {"price", all->ceiling.text}));
     }
-    text = cs_join(words, text, " ",
-                   cs_say_way_risks(words, choice, all->subjects, all->goals, all->n_goals));
-    return choice->type->is_documented
-               ? text
-               : cs_join(words, text, " ", cs_doc_fixed(words, choice->type->source));
+    return text;
 }
 
 bool cs_is_way_rival(const struct cs_architectures *all, const struct cs_way *way)
@@ -323,15 +326,11 @@ const char *cs_say_way_needs(const struct cs_document *words, const struct cs_wa
     const char *name = cs_doc_fixed(words, way->type->name);
     const char *purchases = cs_say_upgrades(words, way->purchases, way->n_purchases, ", ");
     const char *changes = cs_say_upgrades(words, way->improvements, way->n_improvements, "; ");
-    const char *needs = cs_join(
+    return cs_join(
         words,
         purchases == NULL ? NULL
                           : CS_SAID(words, CS_T_WAYS_NEEDS, {"name", name}, {"list", purchases}),
         " ", changes == NULL ? NULL : CS_SAID(words, CS_T_WAYS_CHANGES, {"list", changes}));
-    return cs_join(words, needs, " ",
-                   way->cannot_grow ? CS_SAID(words, CS_T_WAYS_NO_GROWTH,
-                                              {"count", cs_doc_number(words, CS_EXPRESS_CAMERAS)})
-                                    : NULL);
 }
 
 const char *cs_say_way_reserve(const struct cs_document *words, const struct cs_way *way)
@@ -341,36 +340,14 @@ const char *cs_say_way_reserve(const struct cs_document *words, const struct cs_
                                           {"span", cs_say_roughly(words->arena, way->reserve_us)});
 }
 
-static const char *say_reserve(const struct cs_document *words, const struct cs_architectures *all)
-{
-    const double even_odds = 0.5;
-    const bool is_narrow = all->has_deciding_goal && all->choice->chances.all < even_odds;
-    const char *text = cs_say_way_reserve(words, all->choice);
-    return text == NULL ? NULL
-                        : CS_SAID(words, CS_T_WEAK_FACT, {"text", text},
-                                  {"label", cs_doc_fixed(words, is_narrow ? CS_T_WAYS_FOR_MARGIN
-                                                                          : CS_T_WAYS_OPTIONAL)});
-}
-
-/* The present architecture may be chosen with a lower edition than the user planned. */
-static const char *say_edition(const struct cs_document *words, const struct cs_architectures *all)
-{
-    const struct cs_way *own = all->as_designed;
-    return !all->choice->is_present || own == NULL ||
-                   cs_same_text(own->edition, all->choice->edition)
-               ? NULL
-               : CS_SAID(words, CS_T_WAYS_LESSER_EDITION, {"edition", all->choice->edition},
-                         {"other", own->edition});
-}
-
 void cs_say_way_notes(const struct cs_document *words,
                       const struct cs_sizing_comparison *comparison,
                       const char *notes[CS_WAY_NOTES])
 {
     const struct cs_architectures *all = comparison->architectures;
     notes[0] = cs_join(
-        words, cs_join(words, cs_say_way_needs(words, all->choice), " ", say_edition(words, all)),
-        " ", say_reserve(words, all));
+        words, cs_say_way_needs(words, all->choice), " ",
+        cs_say_way_risks(words, all->choice, all->subjects, all->goals, all->n_goals));
     notes[1] = say_cautions(words, all);
     notes[2] = say_conversions(words, all);
     notes[3] = cs_arena_printf(
@@ -379,8 +356,7 @@ void cs_say_way_notes(const struct cs_document *words,
                 all->choice->service->planned_outages > 0 ? CS_T_WAYS_LEGEND_PLANNED
                                                           : CS_T_WAYS_LEGEND,
                 {"name", cs_service_label(words, all->choice->service->subject)}),
-        CS_SAID(words, all->is_installed ? CS_T_WAYS_BEYOND_PRESENT : CS_T_WAYS_BEYOND_SERVER,
-                {"count", cs_doc_number(words, CS_EXPRESS_CAMERAS)}),
+        cs_doc_fixed(words, all->is_installed ? CS_T_WAYS_BEYOND_PRESENT : CS_T_WAYS_BEYOND_SERVER),
         cs_say_premises(words,
                         (const struct cs_sizing *[]){comparison->designs[all->choice->index]}, 1));
 }

@@ -79,8 +79,8 @@ const char *cs_say_way_headline(const struct cs_document *words,
                                 const struct cs_architectures *all);
 const char *cs_say_way_reason(const struct cs_document *words, const struct cs_architectures *all);
 
-/* What to know before choosing it: a split brain, a new warning, and the manual steps that its met
- * goals need. NULL: nothing. */
+/* What to know before choosing it: a split brain, a new warning, the manual steps that its met
+ * goals need, a full edition, and missing support. NULL: nothing. */
 const char *cs_say_way_risks(const struct cs_document *words, const struct cs_way *way,
                              const struct cs_subject *subjects, const struct cs_goal *goals,
                              size_t n_goals);
@@ -107,7 +107,8 @@ const char *cs_say_price(const struct cs_document *words, const struct cs_price 
 /* The free setting that the way can do without, and its saving; NULL: none matters. */
 const char *cs_say_way_reserve(const struct cs_document *words, const struct cs_way *way);
 
-/* What the choice needs, then the paragraphs below the table; those that don't apply are NULL. */
+/* What the choice needs and risks (for JSON), then the paragraphs below the table; those that don't
+ * apply are NULL. */
 enum { CS_WAY_NOTES = 4 };
 void cs_say_way_notes(const struct cs_document *words,
                       const struct cs_sizing_comparison *comparison,

@@ -213,9 +213,18 @@ struct cs_cause_rows cs_select_causes(const struct cs_document *words,
 const char *cs_say_main_difference(const struct cs_document *words,
                                    const struct cs_cause_rows *by_change)
 {
-    return by_change->count == 0 || by_change->list->is_rest
-               ? NULL
-               : CS_SAID(words, CS_T_SIZE_MAIN_DIFFERENCE, {"name", by_change->list->title});
+    const struct cs_cause_row *end = by_change->list + by_change->count;
+    double total = 0;
+    for (const struct cs_cause_row *it = by_change->list; it < end; it++) {
+        total += it->parts[1] - it->parts[0];
+    }
+    /* A cause that changes the other way explains nothing. */
+    for (const struct cs_cause_row *it = by_change->list; it < end && !it->is_rest; it++) {
+        if ((it->parts[1] - it->parts[0]) * total >= 0) {
+            return CS_SAID(words, CS_T_SIZE_MAIN_DIFFERENCE, {"name", it->title});
+        }
+    }
+    return NULL;
 }
 
 struct cs_main_cause cs_main_cause_of(const struct cs_document *words,

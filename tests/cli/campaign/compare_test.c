@@ -44,7 +44,7 @@ Test(compare, the_result_is_the_same_on_any_number_of_threads)
         "for n in 1 2 5; do @ compare " GUIDE " --with Failures.StorageFailure.Every=never "
         "--years 200 --jobs $n --details >$n || exit; done; cmp 1 2 && cmp 1 5 && head -6 1");
     cr_expect_eq(outcome->status, 0, "%s%s", outcome->out, outcome->err);
-    cr_expect_not_null(strstr(outcome->out, "MTBF of StorageFailure = never"), "%s", outcome->out);
+    cr_expect_not_null(strstr(outcome->out, "MTBF of storage failure = never"), "%s", outcome->out);
     free(outcome);
 }
 
@@ -312,8 +312,8 @@ Test(sweep, knows_differences_as_compare_does)
                     "--quiet --width 999; @ sweep " GUIDE
                     " --vary Failures.Defaults=true,false --years 100 --quiet --width 999");
     cr_expect_eq(outcome->status, 4);
-    cr_expect_not_null(strstr(outcome->out, "are negligible or not statistically significant: "),
-                       "%s", outcome->out);
+    cr_expect_not_null(strstr(outcome->out, "No value is significantly better for log-in"), "%s",
+                       outcome->out);
     cr_expect_not_null(strstr(outcome->out, "Nothing can fail with Failures.Defaults = false"));
     cr_expect_null(strstr(outcome->out, "Lowest downtime of log-in: 0"), "%s", outcome->out);
     free(outcome);

@@ -112,7 +112,8 @@ Test(years_targets, are_in_files_and_survive_a_merge)
 Test(years_targets, tell_designs_and_values_apart)
 {
 #define BOTH GUIDE " " AVAILABILITY "redundant-storage.json" YEARS "--target 'Log in=99.96%'"
-    EXPECT("@ compare " BOTH, " 99.96 % (3 h 30 min) ", " Missed by ", " Met, uncertain\n");
+    EXPECT("@ compare " BOTH " --width 200", " 99.96 % (3 h 30 min) ", " Missed by ",
+           " Met, uncertain (met in ");
     EXPECT("@ compare " BOTH " --quiet --width 999", "A: Log in  99.96 % (3 h 30 min)  Missed by ",
            "B: Log in  99.96 % (3 h 30 min)  Met, uncertain");
     /* a design without targets is measured by those of the first */

@@ -102,7 +102,7 @@ Test(check_report, begins_with_a_verdict_and_the_three_largest_risks)
            "grep -o -e 'No errors, but resolve 5 warnings.* 3 further risks' -e '## Largest risks' "
            "-e 'one storage system' -e 'REC2 has no failover' -e 'share a host'",
            0,
-           "No errors, but resolve 5 warnings before you build, and consider 3 further risks\n"
+           "No errors, but resolve 5 warnings, and consider 3 further risks\n"
            "## Largest risks\none storage system\n"
            "REC2 has no failover\nshare a host\n",
            "");

@@ -115,11 +115,11 @@ Test(weak_conclusions, the_witness_is_not_blamed_alone_if_the_only_array_is_with
 Test(weak_conclusions, a_harmful_setting_is_named_before_the_larger_rows)
 {
     expect("@ init design d.json --template xprotect >o\n" QUICK
-           " --set 'Groups[SQL Server].Resources[SQL Server].RestartDelay=600000' >s\n"
-           "sed '/Single failures (/q' s | grep -c '^Free to correct.*RestartDelay'\n"
+           " --set 'Groups[SQL Server].Resources[SQL Server].RestartDelay=600000' --width 300 >s\n"
+           "grep -A1 'For no.  ' s | grep -c 'RestartDelay.*no purchase'\n"
            "grep -A1 'Single failures (' s | tail -n 1 | grep -c 'SQL Server'",
            0, "1\n1\n");
-    expect(QUICK " | grep -c 'Free to correct'", 1, "0\n");
+    expect(QUICK " --json | jq 'any(.summary.changes[]; .flaw)'", 0, "false\n");
 }
 
 Test(weak_conclusions, a_cut_link_is_also_tried_with_the_other_array_serving)

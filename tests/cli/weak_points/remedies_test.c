@@ -22,8 +22,7 @@ Test(weak_remedies, the_effect_is_the_worst_that_the_changed_design_has)
     expect("jq -r .effect advice", 0,
            ". After these failures, the target stays missed for recording: 1 min ");
     expect(QUICK " --details | grep -cF \"$(jq -r .effect advice)\"", 0, "1\n");
-    expect(QUICK " | grep 'Add a shared failover recording server'", 0,
-           " A target stays missed.\n");
+    expect(QUICK " | grep 'Add a shared failover recording server'", 0, " A target stays missed. ");
 }
 
 Test(weak_remedies, identical_servers_are_named_and_counted_one_by_one)
