@@ -31,7 +31,9 @@ static void tell_warnings(struct cs_document *draft, const struct cs_design_revi
         if (it->check->priority != CS_PRIORITY_WARNING || (i > 0 && it[-1].check == it->check)) {
             continue;
         }
-        bool is_new = !has_check(before, it->check->id);
+        /* A recommended witness has no path yet; its drawback says what it requires. */
+        bool is_new = !has_check(before, it->check->id) &&
+                      strcmp(it->check->id, "CHK-QUORUM-SHARE") != 0;
         if (is_new || (it->check->impact >= GRAVE && grave++ < MOST_GRAVE)) {
             cs_doc_text(
                 draft, CS_INK_DOUBT,

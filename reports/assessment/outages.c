@@ -54,7 +54,7 @@ static const char *with_frequency(const struct cs_assessment_summary *summary,
                                   const struct cs_single_standing *standing)
 {
     return standing->misses > 0
-               ? CS_SAID(summary->words, CS_T_ASSESS_HOW_OFTEN, {"worst", worst},
+               ? CS_SAID(summary->words, CS_T_WEAK_HOW_OFTEN, {"text", worst},
                          {"frequency", say_frequency(summary, goal, standing->misses)})
                : worst;
 }

@@ -89,7 +89,7 @@ static void add_advice(struct cs_document *document, const struct cs_summary *su
         cs_doc_text(document, chosen > 0 ? CS_INK_PLAIN : CS_INK_FAINT,
                     chosen > 0 ? FILLED(document, CS_T_LEAD_AGREE,
                                         {"chosen", cs_doc_span(document->report, chosen)})
-                               : cs_doc_fixed(document, CS_T_LEAD_NO_ADVICE));
+                               : cs_doc_fixed(document, summary->no_advice));
         return;
     }
     bool simulated = true;

@@ -110,7 +110,7 @@ static void say_advice(struct cs_document *document, const struct cs_summary *su
     const struct cs_advice_list *advice = document->report->advice;
     if (advice == NULL || advice->count == 0) {
         if (advice != NULL && cs_summary_has_harm(summary) && cs_doc_chosen(summary) == 0) {
-            cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_LEAD_NO_ADVICE));
+            cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, summary->no_advice));
         }
         return;
     }

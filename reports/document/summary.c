@@ -1080,6 +1080,7 @@ const struct cs_summary *cs_summary_make(const struct cs_report *report)
     cs_summary_tell_quorum(summary);
     summary->verdict = verdict_of(report, &summary->services);
     summary->missed = missed_of(summary);
+    summary->no_advice = summary->missed[0] == '\0' ? CS_T_LEAD_NO_ADVICE : CS_T_LEAD_NO_HELP;
     summary->tone = tone_of(summary);
     summary->loss = cs_harm_sentence(report, cs_harm_row(&summary->services, CS_HARM_TO_DATA));
     summary->problem = problem_of(summary);

@@ -198,6 +198,7 @@ struct cs_summary {
     const char *procedure;   /* what to plan for, if Windows does not allow the run; else NULL */
     const char *explanation; /* the triggers, the delays and the ending; "": nothing */
     const char *missed;      /* the most important missed target, without a full stop; "": none */
+    enum cs_fixed_text no_advice; /* what to say if nothing is recommended */
     /* The impact, unless something matters more, such as a violated rule or lost data; and the rest
      * of those three. */
     const char *headline, *sentence;

@@ -4,6 +4,13 @@
 
 #include "reports/language/numbers.h"
 
+/* "architecture" alone is the price of a migration, and buys no server. */
+static bool is_price_of(const char *name, const char *id)
+{
+    return cs_same_name(name, cs_remedies[CS_R_ARCHITECTURE].id) ? cs_names_remedy(name, id)
+                                                                 : cs_covers_remedy(name, id);
+}
+
 /* Of several with the same name, the last one counts. */
 static const struct cs_change_cost *find_cost(const struct cs_change_cost *costs, size_t count,
                                               const char *id)
@@ -11,7 +18,7 @@ static const struct cs_change_cost *find_cost(const struct cs_change_cost *costs
     const struct cs_change_cost *found = NULL;
     for (size_t i = 0; i < count; i++) {
         bool is_exact = found != NULL && cs_same_name(found->change, id);
-        if (is_exact ? cs_same_name(costs[i].change, id) : cs_covers_remedy(costs[i].change, id)) {
+        if (is_exact ? cs_same_name(costs[i].change, id) : is_price_of(costs[i].change, id)) {
             found = &costs[i];
         }
     }

@@ -139,7 +139,7 @@ Test(architectures, the_migration_has_a_price_and_a_budget_its_ceiling)
     expect("rm d.json; @ init design d.json --template failover-pair >o; " COMPARE TWO_WAYS
            "--price node=9000 --price failover-licence=700 --budget 100 --width 900",
            0,
-           "budget of 100 is on top of what the present architecture needs at least: 9,800 in all");
+           "budget of 100 is for changes to the draft, so an architecture may cost 9,800 in all");
 }
 
 Test(architectures, a_budget_rules_out_a_way_and_a_missing_price_does_not_hide_one)

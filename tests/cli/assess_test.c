@@ -135,7 +135,7 @@ Test(assess, progress_counts_and_each_type_of_failure_has_a_verdict)
         "(.summary.targets[0].types[] | select(.label == \"Site\").after)' a",
         0,
         "1\nout of reach\nstandby:1\nmissed\nmissed\nmet\nmissed\n"
-        "Missed: until repair, once in 20 years on the worst server\n");
+        "Missed: until repair (exceeded once in 20 years on the worst server)\n");
     expect("jq -r '.summary | .headline, .steps[0].reason' a | grep -c -e 'With 1 change, it is "
            "met except "
            "after a .*site failure' -e 'recording after a server failure: 1 min .* (before: until "

@@ -147,3 +147,27 @@ Test(one_answer, a_sweep_warns_only_of_a_setting_that_never_has_an_effect)
         "effect'; done; true",
         0, "1\n0\n");
 }
+
+Test(one_answer, the_price_of_a_migration_buys_no_server)
+{
+    expect("@ init design d.json --template xprotect --nodes S >o; "
+           "@ run d.json --fault 'PowerLoss S' --set Costs.architecture=123 --width 900 | grep -o "
+           "'takes over the services.*'; "
+           "@ assess d.json --price architecture=123 --list --width 300 | grep -c 'virtual-machine "
+           ".* 3 purchases'",
+           0, "(not simulated; 1 purchase).\n1\n");
+}
+
+Test(one_answer, a_miss_that_needs_two_changes_points_to_assess)
+{
+    expect("@ init design d.json --template sql --sql availability-group --witness none --target "
+           "'server 2m' --target 'data loss 0s after a server failure' >o; "
+           "jq '.SqlServer.AvailabilityGroups[0].Replicas[] += {AvailabilityMode: "
+           "\"ASYNCHRONOUS_COMMIT\", FailoverMode: \"MANUAL\"}' d.json >e.json; "
+           "@ run e.json --fault 'PowerLoss N1' --width 900",
+           1, "(clustersim assess) also tries combinations");
+    expect("@ assess e.json --years 20 --forbid node --width 900 | grep -o -e 'New warning' -e "
+           "'Use a file share "
+           "witness' | head -1",
+           0, "Use a file share witness");
+}

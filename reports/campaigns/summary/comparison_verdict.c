@@ -224,20 +224,19 @@ static struct cs_sizing_recommendation choose(const struct cs_document *words,
     }
     const char *costs = cs_doc_fixed(
         words, pair->comparison->prices == NULL ? CS_T_FRONT_NO_COSTS : CS_T_SIZE_NOT_BY_PRICE);
-    costs = cs_join(words, cs_say_misses(words, pair->comparison->designs[summary->choice]), " ",
-                    costs);
+    const char *misses = cs_say_misses(words, pair->comparison->designs[summary->choice]);
     bool is_in_pair = summary->choice == 0 || summary->choice == pair->rival;
     const char *against = advantages[summary->choice == 0];
     const char *letter = cs_design_letter(words->arena, summary->choice);
     if (!is_in_pair || (against == NULL && !cs_is_significant(pair->means))) {
         return (struct cs_sizing_recommendation){
             CS_SAID(words, CS_T_FRONT_CHOOSE, {"letter", letter}), summary->verdict.headline,
-            costs};
+            cs_join(words, misses, " ", costs)};
     }
     return (struct cs_sizing_recommendation){
         CS_SAID(words, against == NULL || by_targets ? CS_T_FRONT_CHOOSE : CS_T_FRONT_CHOOSE_IF,
                 {"letter", letter}, {"name", name}),
-        say_effect(words, pair), cs_join(words, against, " ", costs)};
+        say_effect(words, pair), cs_join(words, misses, " ", cs_join(words, against, " ", costs))};
 }
 
 /* The note, and what the first designs with a price cost and save. */

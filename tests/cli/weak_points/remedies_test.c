@@ -71,6 +71,6 @@ Test(weak_remedies, a_pool_for_a_lost_room_stands_elsewhere_or_says_why_not)
     expect(QUICK " --json | jq -r '.findings[] | select(.failures | index(\"FailDomain Room B\")) |"
                  " .recommendations[0] | .title, (.drawback | split(\". \")[-1])'",
            0,
-           "Add a pool of 4 failover recording servers, 2 in Room A and 2 in Room B, to cover the "
+           "Add a pool of 4 failover recording servers, 2 in Room A and 2 in Room B, sized for the "
            "loss of any one place\nIts price exceeds the budget of EUR 15,000.\n");
 }
