@@ -93,7 +93,7 @@ Test(first_reading, a_standby_for_an_edition_without_failover_recording_has_a_wa
 Test(first_reading, weak_points_names_the_data_at_risk_without_a_target_for_it)
 {
     expect(INIT("--template failover-pair") "@ weak-points d.json --single-only" WIDE, 0,
-           "heartbeat cable, a network failure can make both servers lead, which loses changes");
+           "its own route, a network failure can make both servers lead, which loses changes");
     expect(INIT("--template xprotect --nodes S") "@ weak-points d.json --single-only" WIDE, 0,
            "The databases can lose 24 h of changes. Cause: ");
 }

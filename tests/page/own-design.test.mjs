@@ -122,7 +122,8 @@ test('failure rates and repair times go into the design, the most uncertain firs
     const rates = page.getByRole('region', { name: 'Failure rates and repair times' });
     await rates.waitFor();
     await hold(page, /^(campaign|compare)/);
-    const first = /^Measure first: \w+ of (.*?)\./.exec(await page.getByText('Measure first:').textContent())[1];
+    const advice = await page.getByText('Measure first:').textContent();
+    const [, first] = /^Measure first: (?:time between|repair time after) (.+?)s\./.exec(advice) ?? assert.fail(advice);
     assert.match(await rates.getByRole('rowheader').first().textContent(), new RegExp(`^${first}`, 'i'));
     await rates.getByRole('button', { name: /^Show all/ }).click();
     const years = rates.getByLabel(/^Years between failures: Server hardware/);
