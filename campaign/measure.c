@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { FIRST_ROOM = 4096 };
+enum { FIRST_ROOM = 4096, UNSEEN = UINT16_MAX };
 
 static void place_clients(struct cs_arena *arena, const struct cs_world *w, struct cs_measures *m)
 {
@@ -535,20 +535,29 @@ static uint16_t cause_of_action(const struct cs_observer *o, const struct cs_rec
     return o->hazard_of[action];
 }
 
+static void make_room(struct cs_observer *o)
+{
+    const size_t room = o->room == 0 ? FIRST_ROOM : 2 * o->room;
+    uint16_t *causes = realloc(o->causes, room * sizeof *causes);
+    if (causes == NULL) {
+        cs_die("out of memory");
+    }
+    while (o->room < room) {
+        causes[o->room++] = UNSEEN;
+    }
+    o->causes = causes;
+}
+
 static void note_cause(struct cs_observer *o, const struct cs_record *r)
 {
-    if (r->seq >= o->room) {
-        o->room = o->room == 0 ? FIRST_ROOM : 2 * o->room;
-        uint16_t *causes = realloc(o->causes, o->room * sizeof *causes);
-        if (causes == NULL) {
-            cs_die("out of memory");
-        }
-        o->causes = causes;
+    while (r->seq >= o->room) {
+        make_room(o);
     }
     bool is_first = r->cause == 0 || r->cause >= r->seq;
     o->causes[r->seq] = r->kind == CS_KIND_ACTION ? cause_of_action(o, r)
                         : is_first ? (uint16_t)(cs_world_hazards(o->w) + CS_CAUSE_NONE)
                                    : o->causes[r->cause];
+    CS_ASSERT(o->causes[r->seq] != UNSEEN);
 }
 
 /* A role that has failed over as often as its threshold allows is tried again every hour: that is

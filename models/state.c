@@ -383,6 +383,7 @@ void cs_event_log(struct cs_world *w, int node, int id, const char *object)
     }
     if (!cs_is_read(&w->kernel)) {
         cs_pass(&w->kernel);
+        w->trigger = w->trigger == w->kernel.state->seq ? w->kernel.state->cause : w->trigger;
         return;
     }
     const struct cs_windows_event *event = cs_windows_event(id);

@@ -348,6 +348,9 @@ struct cs_world {
      * waits for the Management Server, and which of them an operator doesn't reach. Don't clear it
      * while a run is under way. */
     bool outages_only;
+    /* The cause of what follows from the present event: its first record, or that record's cause if
+     * the sink doesn't get it. */
+    uint64_t trigger;
     const struct cs_use *use;     /* NULL: all is new, and each role is with its first owner */
     struct cs_vote_policy policy; /* without lower_priority, which can be set while it runs */
     cs_time horizon;

@@ -120,6 +120,7 @@ void cs_world_step(struct cs_world *w, const struct cs_due_event *event)
         cs_tracer_before(w, event);
     }
     uint64_t told = w->kernel.state->seq;
+    w->trigger = told + 1;
     cs_casts_deliver(w, event);
     w->g->replicas_rest &= event->cast == CS_CAST_COPY &&
                            (w->g->news & (CS_NEWS_MEMBERS | CS_NEWS_ROLES | CS_NEWS_NAMES |
@@ -128,7 +129,7 @@ void cs_world_step(struct cs_world *w, const struct cs_due_event *event)
         look_at_cluster(w);
     }
     if (w->kernel.state->seq != told) { /* software follows from all of this */
-        cs_because(&w->kernel, told + 1);
+        cs_because(&w->kernel, w->trigger);
         look_at_replicas(w);
         if (w->design->pair.present) {
             cs_pair_look(w);
@@ -138,7 +139,7 @@ void cs_world_step(struct cs_world *w, const struct cs_due_event *event)
     /* An asynchronous replica catches up without a record. */
     if (w->staff->is_on_call &&
         (w->kernel.state->seq != told || event->cast == CS_CAST_AVAILABILITY)) {
-        cs_because(&w->kernel, w->kernel.state->seq != told ? told + 1 : w->kernel.state->cause);
+        cs_because(&w->kernel, w->kernel.state->seq != told ? w->trigger : w->kernel.state->cause);
         cs_tasks_look(w);
     }
     cs_actions_observe(w);

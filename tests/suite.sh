@@ -9,6 +9,8 @@ trap 'rm -rf "$reports"' EXIT
 leaks=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd)/leaks.txt
 export G_SLICE=always-malloc ASAN_OPTIONS=log_path=$reports/report UBSAN_OPTIONS=print_stacktrace=1 \
     LSAN_OPTIONS="suppressions='$leaks':print_suppressions=0"
+# The sanitizers miss reads of uninitialised memory. This fills it with the same wrong value.
+export MALLOC_PERTURB_=165
 output=$("$1" --jobs 1 --verbose --color=never --filter "$2" 2>&1 </dev/null)
 status=$?
 sed -E '/^\[SKIP\] .*: Test is disabled$/d; /^\[(RUN |PASS)\]/d; /^\[====\] Running/d
