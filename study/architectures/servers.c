@@ -149,6 +149,7 @@ static void add_cluster(struct cs_sketch *sketch)
     edit->domain = edit->domain == NULL ? "example.com" : edit->domain;
     cs_edit_cluster(edit, cs_edit_name(edit, "CLUSTER", 0), edit->from->windows);
     add_manager(sketch, cs_edit_manager_role(edit));
+    cs_sketch_carry_cluster(sketch);
 }
 
 /* ---- The witness and SQL Server ---- */
@@ -214,13 +215,10 @@ static void leave_datastore(struct cs_edit *edit)
 }
 
 /* In the same cluster, it keeps the name and the policies of the former one. */
-static cJSON *add_sql_role(struct cs_sketch *sketch)
+static cJSON *add_sql_role(struct cs_sketch *sketch, int former)
 {
     struct cs_edit *edit = sketch->edit;
     const struct cs_design *design = edit->from;
-    const int former = design->sql.n_groups > 0
-                           ? design->resources[design->sql.groups->resource].group
-                           : cs_sql_role(design);
     if (former == CS_NONE || !sketch->keeps_cluster) {
         return cs_edit_sql_role(edit, true);
     }
@@ -232,6 +230,23 @@ static cJSON *add_sql_role(struct cs_sketch *sketch)
     cs_edit_remove(role, design->n_nodes > 2 ? "Description Resources OwnerNode PreferredOwners"
                                              : "Description Resources");
     return role;
+}
+
+static void add_sql(struct cs_sketch *sketch)
+{
+    const struct cs_design *design = sketch->edit->from;
+    const int former = design->sql.n_groups > 0
+                           ? design->resources[design->sql.groups->resource].group
+                           : cs_sql_role(design);
+    cJSON *role = add_sql_role(sketch, former);
+    if (sketch->way == CS_WAY_CLUSTER) {
+        cs_edit_sql_instance(sketch->edit, role, true);
+    } else {
+        cs_edit_availability_group(sketch->edit, role, design->sql.version);
+    }
+    if (former != CS_NONE) {
+        cs_sketch_carry_role(sketch, role, former);
+    }
 }
 
 void cs_sketch_add_servers(struct cs_sketch *sketch)
@@ -247,11 +262,7 @@ void cs_sketch_add_servers(struct cs_sketch *sketch)
         add_cluster(sketch);
         add_witness(sketch);
     }
-    if (sketch->way == CS_WAY_CLUSTER) {
-        cs_edit_sql_instance(edit, add_sql_role(sketch), true);
-    } else {
-        cs_edit_availability_group(edit, add_sql_role(sketch), edit->from->sql.version);
-    }
+    add_sql(sketch);
     if (sketch->way == CS_WAY_GROUP && sketch->keeps_cluster) {
         leave_datastore(edit);
     }

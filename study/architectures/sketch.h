@@ -57,6 +57,12 @@ void cs_sketch_add_servers(struct cs_sketch *sketch);
 /* durations.c: gives servers and processes the durations that the original has for theirs. */
 void cs_sketch_carry_durations(struct cs_sketch *sketch);
 
+/* settings.c: the properties of the original's cluster, if it has one, go to the new cluster and
+ * its first role, the Management Server's. Those of the role `former` and its resources go to
+ * `role`. */
+void cs_sketch_carry_cluster(struct cs_sketch *sketch);
+void cs_sketch_carry_role(struct cs_sketch *sketch, cJSON *role, int former);
+
 /* entries.c: leaves those entries in "Failures" whose parts the sketch has. */
 void cs_sketch_keep_failures(struct cs_sketch *sketch);
 

@@ -42,6 +42,18 @@ Test(one_answer, a_rebuilt_cluster_has_its_witness_in_a_third_subnet)
         0, "Public C\nWitness network 1\n");
 }
 
+Test(one_answer, the_other_cluster_keeps_the_settings_of_any_number_of_nodes)
+{
+    expect("for nodes in A1,B1 A1,A2,B1,B2; do rm -rf w; "
+           "@ init design --template xprotect --nodes $nodes --sites 2 | "
+           "jq '.Cluster.CrossSiteThreshold = 37 | .Groups[].FailoverPeriod = 5 | "
+           "(.Groups[].Resources[] | select(.HostRecordTTL)).HostRecordTTL = 45' >d.json; "
+           "@ compare d.json --architectures --years 20 --save-designs w >o; "
+           "jq -c '[.Cluster | .PreferredSite, .CrossSiteThreshold] + "
+           "[.. | .FailoverPeriod?, .HostRecordTTL? | numbers]' w/availability-group.json; done",
+           0, "[\"Site A\",37,5,45,5,45]\n[\"Site A\",37,5,45,5,45]\n");
+}
+
 #define HOSPITAL                                                                                   \
     "@ init design d.json --template xprotect --sql availability-group --rooms 2 --witness-in A "  \
     "--recording-servers 6 --standby-pool 1 --target 'Log in=room 5m' --target 'Recording=room "   \
@@ -170,4 +182,17 @@ Test(one_answer, a_miss_that_needs_two_changes_points_to_assess)
            "'Use a file share "
            "witness' | head -1",
            0, "Use a file share witness");
+}
+
+/* The operator's work here follows from a Windows event, which a campaign doesn't record. */
+Test(one_answer, a_forced_failover_keeps_its_cause_with_any_number_of_threads)
+{
+    expect(
+        "@ init design --template sql --sql availability-group --witness none --target "
+        "'data loss 0s after a server failure' | jq '.SqlServer.AvailabilityGroups[0].Replicas[] "
+        "+= {AvailabilityMode: \"ASYNCHRONOUS_COMMIT\", FailoverMode: \"MANUAL\"}' >d.json; "
+        "@ campaign d.json --years 2000 --json --jobs 1 >one; "
+        "@ campaign d.json --years 2000 --json --jobs 3 >three; "
+        "test -s one && cmp one three && echo same",
+        0, "same\n");
 }

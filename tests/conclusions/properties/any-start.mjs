@@ -26,7 +26,8 @@ const OF_DRAFT = [
 const DRAFTS = [
     ['cluster', { template: 'xprotect' }, () => true],
     ['group', { template: 'xprotect', sql: 'availability-group' }, () => true],
-    ['four', { template: 'xprotect', nodes: 'N1,N2,N3,N4' }, o => Boolean(o.sites) && !o.hosts],
+    // N1 and N2 stay, as in the other drafts: random failures follow the names.
+    ['four', { template: 'xprotect', nodes: 'N1,N3,N2,N4' }, o => Boolean(o.sites) && !o.hosts],
     ['pair', { template: 'failover-pair' }, o => !o.sites],
     ['single', { nodes: 'N1' }, o => !o.sites],
     ['virtual', { 'nodes': 'N1', 'hosts': 2, 'hypervisor-ha': true }, o => !o.sites && !o.hosts],
