@@ -363,6 +363,7 @@ struct cs_sizing_comparison {
     const char **labels;
     const char **titles; /* for people, where a label is a change as it was typed; NULL: none */
     const char **prices; /* of the change to the first design, or NULL; NULL: none has one */
+    const struct cs_extra_equipment *extras; /* by design; NULL: none has any */
     /* By design: the settings in which its file differs from the first one's; NULL: unknown. */
     struct cs_sizing_settings {
         struct cs_sizing_setting {

@@ -14,6 +14,7 @@
 #include "reports/campaigns/sizing_report.h"
 #include "reports/campaigns/verdicts.h"
 #include "scenarios/reader/override.h"
+#include "study/architectures/purchases.h"
 #include "study/years/comparison.h"
 #include "study/years/price.h"
 #include "study/years/rare_misses.h"
@@ -204,6 +205,9 @@ static void complete(const struct cs_args *args, const struct alternatives *all,
         comparison->settings[i] = cs_settings_that_differ(arena, all->sources[0], all->sources[i]);
     }
     comparison->prices = find_prices(args, all);
+    if (comparison->prices == NULL) {
+        comparison->extras = cs_extra_equipment_of(arena, all->scenarios, all->count);
+    }
 }
 
 /* Compares the files and their variants. Returns an exit status, after messages. */

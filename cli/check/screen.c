@@ -3,7 +3,6 @@
 
 #include "cli/check/check.h"
 #include "cli/paths.h"
-#include "reports/document/advice.h"
 #include "reports/language/screen.h"
 #include "reports/review/review_report.h"
 
@@ -83,18 +82,6 @@ static const char *place_of(const struct screen *screen, const struct cs_design_
                                  (unsigned)finding->line);
 }
 
-/* A purchase has the words and the cost that the other commands give it. */
-static const char *next_step(struct cs_arena *arena, const struct cs_review_item *item)
-{
-    const struct cs_advice *remedy = item->first->remedy;
-    if (remedy == NULL || remedy->n_changes == 0 ||
-        (item->first->cost != NULL && remedy->purchases == 0)) {
-        return item->first_step;
-    }
-    return cs_advice_with_cost(arena, cs_language_find("en"),
-                               remedy->purchases > 0 ? remedy->title : item->first_step, remedy);
-}
-
 static void print_findings(struct cs_paper *paper, const struct screen *screen,
                            const struct cs_review_summary *summary)
 {
@@ -108,8 +95,7 @@ static void print_findings(struct cs_paper *paper, const struct screen *screen,
         const struct cs_cell cells[] = {
             {item->numbers, width, CS_INK_FAINT},
             {cs_arena_printf(screen->arena, "%s, %s: %s. %s.", item->severity,
-                             place_of(screen, item->first), item->found,
-                             next_step(screen->arena, item)),
+                             place_of(screen, item->first), item->found, item->first_step),
              0, CS_INK_PLAIN}};
         if (item->is_key) {
             cs_paper_row(paper, 2, cells, CS_LEN(cells));

@@ -20,8 +20,10 @@ bool cs_architecture_options_fit(const struct cs_args *args)
     bool is_asked = cs_args_has(args, "architectures");
     for (const char *const *name = is_asked ? others : own; *name != NULL; name++) {
         if (cs_args_has(args, *name)) {
-            (void)cs_usage_error(args, "--%s %s --architectures", *name,
-                                 is_asked ? "cannot be used with" : "requires");
+            (void)cs_usage_error(args, "--%s %s --architectures%s", *name,
+                                 is_asked ? "cannot be used with" : "requires",
+                                 name == own ? "; other comparisons use the design's \"Costs\""
+                                             : "");
             return false;
         }
     }

@@ -6,7 +6,6 @@
 #include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/layout.h"
 #include "reports/campaigns/summary/parts.h"
-#include "reports/document/own_words.h"
 
 /* "Failures.StorageFailure.Every" in words, if it ends in `tail`; NULL when it does not. */
 static const char *say_failure(const struct cs_document *document,
@@ -230,9 +229,6 @@ struct cs_document *cs_tell_sweep(struct cs_arena *arena, const struct cs_sizing
     const char *title = cs_join(&cover, cs_sweep_paths(&cover, sweep), ": ", first->title);
     struct cs_document *document = cs_sizing_document(arena, wish, CS_T_SIZE_SWEEP_TITLE, title);
     const struct cs_sweep_summary *summary = cs_summarize_sweep(document, sweep);
-    if (!document->is_screen) {
-        cs_doc_section(document, "answer", CS_T_ANSWER);
-    }
     cs_tell_sweep_verdict(document, summary);
     if (wish->detail == CS_DETAIL_QUIET || summary->name == NULL) {
         cs_tell_target_rows(document, &summary->targets, NULL);
@@ -248,9 +244,6 @@ struct cs_document *cs_tell_sweep(struct cs_arena *arena, const struct cs_sizing
         labels[i] = cs_sweep_value(document, sweep, &sweep->steps[i]);
         cs_tell_errors(document, sizings, i,
                        i == 0 ? NULL : cs_sweep_setting(document, sweep, &sweep->steps[i]));
-    }
-    if (wish->pictured != NULL) {
-        cs_doc_conclusion(document);
     }
     tell_curves(document, summary, wish);
     cs_tell_failure_sections(document, (struct cs_rated_designs){sizings, sweep->n_steps, labels},

@@ -1,6 +1,7 @@
 /* The findings of a design review: a table for its own report and for that of a run. */
 #include <string.h>
 
+#include "reports/document/advice.h"
 #include "reports/document/review_summary.h"
 
 static const enum cs_ink inks[CS_PRIORITIES] = {CS_INK_BAD, CS_INK_DOUBT, CS_INK_PLAIN};
@@ -29,6 +30,11 @@ const char *cs_design_gap_text(struct cs_arena *arena, const struct cs_language 
 static const char *to_do_text(const struct cs_document *document, const struct cs_review_item *row,
                               const struct cs_review_item *first)
 {
+    const struct cs_advice *remedy = row->first->remedy;
+    if (row == first && remedy != NULL && remedy->n_changes > 0 && remedy->purchases > 0 &&
+        row->first->cost == NULL) {
+        return row->first_step;
+    }
     return row == first || row->first->cost != NULL || first->first->cost != NULL
                ? row->first->what_to_do
                : CS_FILLED(document->arena, document->cover->language, CS_T_REVIEW_SAME,

@@ -1,5 +1,7 @@
 #include "reports/document/review_summary.h"
 
+#include "reports/document/advice.h"
+
 #include <string.h>
 
 enum { NAMES_IN_SUMMARY = 3, NAMES_IN_TABLE = 40 };
@@ -116,6 +118,26 @@ static const char *found_text(const struct making *making, const struct cs_desig
                                {"count", decimal(making, count - 1)});
 }
 
+/* A purchase has the words and the cost that the other commands give it. */
+static const char *first_step_of(const struct making *making,
+                                 const struct cs_design_finding *finding)
+{
+    const struct cs_design_check *check = finding->check;
+    const struct cs_advice *remedy = finding->remedy;
+    const char *end = strstr(check->what_to_do, ". ");
+    const char *step = end == NULL ? check->what_to_do
+                                   : cs_arena_text(making->arena, check->what_to_do,
+                                                   (size_t)(end - check->what_to_do));
+    if (remedy != NULL && remedy->n_changes > 0 &&
+        (finding->cost == NULL || remedy->purchases > 0)) {
+        return cs_advice_with_cost(making->arena, making->language,
+                                   remedy->purchases > 0 ? remedy->title : step, remedy);
+    }
+    return finding->cost == NULL
+               ? step
+               : cs_arena_printf(making->arena, "%s. %s", step, finding->cost->text);
+}
+
 static struct cs_review_item item_of(const struct making *making,
                                      const struct cs_design_finding *first, size_t count,
                                      size_t most_names)
@@ -126,10 +148,6 @@ static struct cs_review_item item_of(const struct making *making,
     static const enum cs_fixed_text severities[CS_PRIORITIES] = {
         CS_T_REVIEW_ERROR, CS_T_REVIEW_WARNING, CS_T_REVIEW_RECOMMENDATION};
     const struct cs_design_check *check = first->check;
-    const char *end = strstr(check->what_to_do, ". ");
-    const char *step = end == NULL ? check->what_to_do
-                                   : cs_arena_text(making->arena, check->what_to_do,
-                                                   (size_t)(end - check->what_to_do));
     CS_ASSERT(check->impact >= 1 && check->impact <= (int)CS_LEN(risks));
     return (struct cs_review_item){
         .first = first,
@@ -138,9 +156,7 @@ static struct cs_review_item item_of(const struct making *making,
                               : cs_arena_printf(making->arena, "%zu-%zu", first->number,
                                                 first->number + count - 1),
         .found = found_text(making, first, count, most_names),
-        .first_step = first->cost == NULL
-                          ? step
-                          : cs_arena_printf(making->arena, "%s. %s", step, first->cost->text),
+        .first_step = first_step_of(making, first),
         .severity = making->language->texts[severities[check->priority]],
         .risk = making->language->texts[risks[check->impact - 1]]};
 }

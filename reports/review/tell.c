@@ -45,9 +45,15 @@ static const char *say_headline(const struct cs_document *document,
 
 static void add_summary(struct cs_document *document, const struct cs_review_summary *summary)
 {
+    enum { FEW = 5 }; /* so many rows of the table are on the first page */
+    bool is_repeated = true;
+    for (size_t i = 0; i < summary->n_risks && summary->n_rows > FEW; i++) {
+        is_repeated = is_repeated && summary->risks[i]->first < summary->rows[FEW].first;
+    }
+    const bool has_risks = summary->n_risks > 0 &&
+                           (!is_repeated || document->cover->sections.count > 0);
     cs_doc_headline(document, summary->tone, say_headline(document, summary), summary->counts);
-    enum { FEW = 5 }; /* their table is on the same page */
-    if (summary->n_risks == 0 || (summary->n_rows <= FEW && document->cover->sections.count == 0)) {
+    if (!has_risks) {
         return;
     }
     cs_doc_section(document, "risks", CS_T_REVIEW_RISKS);

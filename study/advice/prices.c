@@ -25,15 +25,29 @@ static const struct cs_change_cost *find_cost(const struct cs_change_cost *costs
     return found;
 }
 
+/* The remedy that buys the same thing. */
+static enum cs_remedy_id goods_of(enum cs_remedy_id remedy)
+{
+    static const enum cs_remedy_id same[][2] = {{CS_R_HOT_STANDBY, CS_R_STANDBY},
+                                                {CS_R_PAIR_HEARTBEAT, CS_R_HEARTBEAT_NETWORK},
+                                                {CS_R_WITNESS_OUTSIDE, CS_R_WITNESS},
+                                                {CS_R_WITNESS_APART, CS_R_WITNESS},
+                                                {CS_R_MIRROR_WITNESS_APART, CS_R_MIRROR_WITNESS}};
+    for (size_t i = 0; i < CS_LEN(same); i++) {
+        if (same[i][0] == remedy) {
+            return same[i][1];
+        }
+    }
+    return remedy;
+}
+
 const struct cs_change_cost *cs_cost_among(const struct cs_change_cost *costs, size_t count,
                                            const struct cs_candidate *candidate)
 {
     const struct cs_change_cost *cost = find_cost(costs, count, candidate->id);
-    if (cost == NULL && candidate->remedy == CS_R_PAIR_HEARTBEAT) {
-        return find_cost(costs, count, cs_remedies[CS_R_HEARTBEAT_NETWORK].id);
-    }
-    return cost == NULL && candidate->remedy == CS_R_HOT_STANDBY && candidate->purchases > 0
-               ? find_cost(costs, count, cs_remedies[CS_R_STANDBY].id)
+    const enum cs_remedy_id goods = goods_of(candidate->remedy);
+    return cost == NULL && goods != candidate->remedy && candidate->purchases > 0
+               ? find_cost(costs, count, cs_remedies[goods].id)
                : cost;
 }
 
@@ -91,6 +105,10 @@ struct cs_quote cs_quote_of(const struct cs_design *design, const struct cs_chan
 {
     const size_t n_stored = (size_t)design->n_costs;
     struct cs_quote quote = {cs_cost_among(given, count, candidate), NULL, 0};
+    if (find_cost(given, count, candidate->id) == NULL &&
+        find_cost(design->costs, n_stored, candidate->id) != NULL) {
+        quote.own = NULL; /* its own price comes before that of the same goods */
+    }
     if (quote.own == NULL) { /* a user's change has only the price of its id */
         quote.own = candidate->remedy == CS_REMEDIES
                         ? cs_cost_among(design->costs, n_stored, candidate)
@@ -100,6 +118,10 @@ struct cs_quote cs_quote_of(const struct cs_design *design, const struct cs_chan
     if (candidate->includes != NULL) {
         part.purchases = 1;
         quote.included = cost_by_id(design, given, count, candidate->includes);
+        const enum cs_remedy_id goods = goods_of(cs_remedy_find(candidate->includes));
+        if (quote.included == NULL && goods != CS_REMEDIES) {
+            quote.included = cost_by_id(design, given, count, cs_remedies[goods].id);
+        }
     }
     quote.cents = cents_of(quote.own, &part) + cents_of(quote.included, &part);
     struct cs_quote sum = quote;
@@ -125,19 +147,14 @@ static int64_t rank_of(const struct cs_design *design, const struct cs_candidate
     return quote.own == NULL && candidate->purchases > 0 ? INT64_MAX : quote.cents;
 }
 
-/* A hot standby is the same computer as another. */
-static enum cs_remedy_id goods_of(const struct cs_candidate *candidate)
-{
-    return candidate->remedy == CS_R_HOT_STANDBY ? CS_R_STANDBY : candidate->remedy;
-}
-
 bool cs_is_cheaper(const struct cs_design *design, const struct cs_candidate *left,
                    const struct cs_candidate *right)
 {
     int64_t ranks[2] = {rank_of(design, left), rank_of(design, right)};
     return design->n_costs > 0 && ranks[0] != ranks[1]
                ? ranks[0] < ranks[1]
-               : goods_of(left) == goods_of(right) && left->purchases < right->purchases;
+               : goods_of(left->remedy) == goods_of(right->remedy) &&
+                     left->purchases < right->purchases;
 }
 
 const char *cs_price_text(struct cs_arena *arena, const struct cs_change_cost *like, int64_t cents)
@@ -160,13 +177,20 @@ bool cs_has_multiplier(struct cs_arena *arena, const struct cs_change_cost *cost
     return cs_same_name(word, "k") || cs_same_name(word, "m") || cs_same_name(word, "mio");
 }
 
-const char *cs_design_price_text(struct cs_arena *arena, const struct cs_design *design,
-                                 const struct cs_change_cost *like, int64_t cents)
+const struct cs_change_cost *cs_with_currency(struct cs_arena *arena,
+                                              const struct cs_design *design,
+                                              const struct cs_change_cost *like)
 {
     for (int i = 0; i < design->n_costs && !has_currency(like); i++) {
         like = cs_has_multiplier(arena, &design->costs[i]) ? like : &design->costs[i];
     }
-    return cs_price_text(arena, like, cents);
+    return like;
+}
+
+const char *cs_design_price_text(struct cs_arena *arena, const struct cs_design *design,
+                                 const struct cs_change_cost *like, int64_t cents)
+{
+    return cs_price_text(arena, cs_with_currency(arena, design, like), cents);
 }
 
 void cs_advice_add_price(struct cs_arena *arena, const struct cs_design *design,

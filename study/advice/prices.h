@@ -48,4 +48,9 @@ void cs_advice_add_price(struct cs_arena *arena, const struct cs_design *design,
                          const struct cs_candidate *candidate, enum cs_fixed_text text,
                          struct cs_advice *advice);
 
+/* `like` if it names a currency; else a price of the design, one that does if there is any. */
+const struct cs_change_cost *cs_with_currency(struct cs_arena *arena,
+                                              const struct cs_design *design,
+                                              const struct cs_change_cost *like);
+
 #endif

@@ -11,6 +11,7 @@
 #include "outcome/index.h"
 #include "study/advice/guidance.h"
 #include "study/advice/prices.h"
+#include "study/evaluation/failures/probes.h"
 #include "study/replications.h"
 #include "study/side_effects.h"
 
@@ -112,20 +113,35 @@ static cs_time *unknown_totals(struct cs_arena *arena)
     return totals;
 }
 
-/* A target counts as fixed only if other replications meet it, too. */
+/* Whether an outage that is a third longer would miss a target. The margin is assumed. */
+static bool is_near_limit(const struct cs_judgement *judgement)
+{
+    bool is_near = false;
+    for (size_t i = 0; i < judgement->expectation_count; i++) {
+        const struct cs_expect_verdict *it = &judgement->expectations[i];
+        is_near |= is_target(it) && it->verdict == CS_VERDICT_PASS &&
+                   it->measured > it->expect->value / 4 * 3;
+    }
+    return is_near;
+}
+
+/* A target counts as fixed only if other replications meet it, too: near a limit, as many as judge
+ * the changed design. */
 static void confirm_fixes(const struct advisor *advisor, struct cs_trial *trial)
 {
     const struct cs_run_options options = advisor->run->options;
-    for (uint32_t i = 0; trial->fixes > 0 && !trial->spoils && i < CS_ADVICE_RUNS; i++) {
-        if (i == options.replication) {
-            continue;
-        }
+    uint32_t runs = CS_ADVICE_RUNS;
+    for (uint32_t i = 0; trial->fixes > 0 && !trial->spoils && i < runs; i++) {
         struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
         const struct cs_story *story = cs_trial_story(arena, trial->scenario, options, i);
+        const struct cs_judgement *judgement = cs_oracle_judge(arena, story->trace);
         struct cs_trial other = {0};
-        trial->totals[i] = add_up(advisor, story, NULL);
-        compare_verdicts(advisor->run->judgement, cs_oracle_judge(arena, story->trace), &other);
+        if (i < CS_ADVICE_RUNS) {
+            trial->totals[i] = add_up(advisor, story, NULL);
+        }
+        compare_verdicts(advisor->run->judgement, judgement, &other);
         trial->fixes = !other.spoils && other.fixes < trial->fixes ? other.fixes : trial->fixes;
+        runs = is_near_limit(judgement) ? CS_PROBE_RUNS : runs;
         cs_arena_free(arena);
     }
 }

@@ -5,6 +5,7 @@
 #include "scenarios/reader/design/costs.h"
 #include "study/advice/prices.h"
 #include "study/advice/trials.h"
+#include "study/architectures/outages.h"
 #include "study/assess/recipes.h"
 #include "study/assess/space.h"
 
@@ -18,6 +19,11 @@ enum item {
     HYPERVISOR,
     PAIR_LICENCE,
     SQL,
+    WAY_ITEMS, /* the rest is the same in all architectures, or among their changes */
+    STANDBYS = WAY_ITEMS,
+    PATH,
+    SWITCHES,
+    LINK,
     ITEMS
 };
 
@@ -32,12 +38,16 @@ static const struct {
                   [HEARTBEAT] = {CS_R_HEARTBEAT_NETWORK, CS_T_BUY_HEARTBEAT},
                   [HYPERVISOR] = {CS_R_HYPERVISOR_HA, CS_T_BUY_HYPERVISOR},
                   [PAIR_LICENCE] = {CS_R_FAILOVER_LICENCE, CS_T_BUY_FAILOVER_LICENCE},
-                  [SQL] = {CS_R_SQL_LICENCE, CS_T_BUY_SQL_STANDARD}};
+                  [SQL] = {CS_R_SQL_LICENCE, CS_T_BUY_SQL_STANDARD},
+                  [STANDBYS] = {CS_R_STANDBY, CS_T_BUY_STANDBY},
+                  [PATH] = {CS_R_PATH, CS_T_BUY_PATH},
+                  [SWITCHES] = {CS_R_SWITCH, CS_T_BUY_SWITCH},
+                  [LINK] = {CS_R_SECOND_LINK, CS_T_BUY_LINK}};
 
 bool cs_ways_may_buy(enum cs_remedy_id remedy)
 {
     bool may = remedy == CS_R_ARCHITECTURE;
-    for (size_t i = 0; i < ITEMS; i++) {
+    for (size_t i = 0; i < WAY_ITEMS; i++) {
         may = may || items[i].remedy == remedy;
     }
     return may;
@@ -135,7 +145,8 @@ static size_t list_purchases(struct cs_arena *arena, struct equipment needed,
         struct cs_candidate *it = &list[count++];
         *it = cs_candidate_of(items[i].remedy);
         it->title = items[i].title;
-        it->purchases = i == SERVERS ? needed.of[i] - owned.of[i] : 1;
+        it->purchases = i == SQL ? 1 : needed.of[i] - owned.of[i];
+        it->words.value = cs_arena_printf(arena, "%d", it->purchases);
         it->includes = i == MIRROR ? cs_remedies[CS_R_MIRROR_WITNESS].id : NULL;
         if (i == SQL) {
             bool is_enterprise = needed.of[i] == CS_EDITION_ENTERPRISE;
@@ -143,8 +154,6 @@ static size_t list_purchases(struct cs_arena *arena, struct equipment needed,
             it->id = cs_arena_printf(arena, "%s:%s", it->id,
                                      cs_edition_name((enum cs_edition)needed.of[i]));
         } else if (it->purchases > 1) {
-            it->title = CS_T_BUY_SERVERS;
-            it->words.value = cs_arena_printf(arena, "%d", it->purchases);
             it->id = cs_arena_printf(arena, "%s:%d", it->id, it->purchases);
         }
     }
@@ -154,8 +163,8 @@ static size_t list_purchases(struct cs_arena *arena, struct equipment needed,
 struct cs_candidates cs_ways_catalogue(struct cs_arena *arena)
 {
     struct cs_candidate *list = CS_NEW_ARRAY(arena, struct cs_candidate, ITEMS + 1);
-    struct equipment all;
-    for (int i = 0; i < ITEMS; i++) {
+    struct equipment all = {{0}};
+    for (int i = 0; i < WAY_ITEMS; i++) {
         all.of[i] = i == SQL ? CS_EDITION_STANDARD : 1;
     }
     size_t count = list_purchases(arena, all, (struct equipment){{0}}, list);
@@ -214,6 +223,82 @@ void cs_way_quote(struct cs_arena *arena, struct cs_built_way *built, const stru
                          !(is_owned && way->is_present);
     way->price = cs_upgrades_price(arena, &quoted,
                                    has_own_price ? cs_only(count) : cs_only(way->n_purchases) - 1);
+}
+
+static struct equipment all_equipment_of(const struct cs_design *design)
+{
+    const struct cs_infrastructure *parts = &design->infrastructure;
+    struct equipment it = equipment_of(design, design);
+    for (int i = 0; i < design->n_components; i++) {
+        it.of[STANDBYS] += design->components[i].type == CS_C_FAILOVER_RECORDING_SERVER;
+    }
+    it.of[PATH] = (design->storage_networks & (design->storage_networks - 1)) != 0;
+    for (int i = 1; i < parts->n_switches; i++) {
+        it.of[SWITCHES] += parts->switches[i].network == parts->switches[i - 1].network;
+    }
+    for (int i = 0; i < parts->n_domains; i++) {
+        it.of[LINK] |= parts->domains[i].two_routes;
+    }
+    return it;
+}
+
+/* "link:Room A-Room B", as in an assessment. */
+static const char *link_id(struct cs_arena *arena, const struct cs_design *design)
+{
+    const char *id = cs_remedies[CS_R_SECOND_LINK].id;
+    char separator = ':';
+    for (int i = 0; i < design->infrastructure.n_domains; i++) {
+        const struct cs_domain *it = &design->infrastructure.domains[i];
+        if (it->two_routes) {
+            id = cs_arena_printf(arena, "%s%c%s", id, separator, it->name);
+            separator = '-';
+        }
+    }
+    return id;
+}
+
+const struct cs_extra_equipment *cs_extra_equipment_of(struct cs_arena *arena,
+                                                       const struct cs_scenario *const *scenarios,
+                                                       size_t count)
+{
+    const struct cs_design *first = scenarios[0]->design;
+    struct equipment common = all_equipment_of(first);
+    for (size_t d = 1; d < count && !first->wishes.is_owned; d++) {
+        const struct equipment own = all_equipment_of(scenarios[d]->design);
+        for (int i = 0; i < ITEMS; i++) {
+            common.of[i] = own.of[i] < common.of[i] ? own.of[i] : common.of[i];
+            /* An edition is bought instead of a lower one, not on top of it. */
+            if (i == SQL && own.of[i] != licence_of(first)) {
+                common.of[i] = CS_EDITION_EXPRESS;
+            }
+        }
+    }
+    struct cs_extra_equipment *extras = CS_NEW_ARRAY(arena, struct cs_extra_equipment, count);
+    bool differ = false;
+    for (size_t d = 0; d < count; d++) {
+        const struct cs_design *design = scenarios[d]->design;
+        struct cs_candidate list[ITEMS];
+        const size_t n = list_purchases(arena, all_equipment_of(design), common, list);
+        const struct cs_design *priced = design->n_costs > 0 ? design : first;
+        if (n > 0 && list[n - 1].remedy == CS_R_SECOND_LINK) {
+            list[n - 1].id = link_id(arena, design);
+        }
+        struct cs_upgrades quoted;
+        struct cs_diags diags;
+        cs_diags_init(&diags, arena);
+        if (!cs_upgrades_quote(NULL, priced, &(struct cs_upgrade_wishes){0},
+                               &(struct cs_candidates){list, n}, &quoted, &diags)) {
+            return NULL;
+        }
+        extras[d] = (struct cs_extra_equipment){
+            .purchases = quoted.list,
+            .n_purchases = n,
+            .price = cs_upgrades_price(arena, &quoted, cs_only(n) - 1)};
+        extras[d].can_split = design->pair.present &&
+                              cs_way_loss_of(arena, scenarios[d]).repair != NULL;
+        differ = differ || n > 0;
+    }
+    return differ ? extras : NULL;
 }
 
 struct cs_price cs_prices_add(struct cs_arena *arena, struct cs_price a, struct cs_price b)

@@ -19,6 +19,13 @@ struct cs_changes cs_least_edition(struct cs_arena *arena, const struct cs_sourc
 void cs_way_quote(struct cs_arena *arena, struct cs_built_way *built, const struct cs_design *base,
                   const struct cs_design *original, const struct cs_upgrade_wishes *wishes);
 
+/* For each of `count` designs (1 or more), the purchases and price of the equipment that not all of
+ * them have, or that an owned first one lacks. A design without prices has those of the first. The
+ * list is the arena's; NULL if no design has such equipment, or prices can't be added up. */
+const struct cs_extra_equipment *cs_extra_equipment_of(struct cs_arena *arena,
+                                                       const struct cs_scenario *const *scenarios,
+                                                       size_t count);
+
 /* One of each part that a way may buy, with its id and title. They are the arena's. */
 struct cs_candidates cs_ways_catalogue(struct cs_arena *arena);
 

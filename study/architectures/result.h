@@ -77,6 +77,7 @@ struct cs_way {
     /* A setting that no target needs, and its saving a year. NULL: none matters. */
     const struct cs_upgrade *reserve;
     double reserve_us;
+    double reserve_chance; /* of all targets with it, if a rival has that setting; else 0 */
     const struct cs_way_outage *single_points; /* hardware whose failure lasts, by type */
     size_t n_single_points;
 };
@@ -124,6 +125,14 @@ struct cs_other_architecture {
     } reason;
     struct cs_way present; /* with its changes, priced alike */
     bool is_installed;     /* else the prices are those of a new installation */
+};
+
+/* What a design needs beyond those that it is compared with. */
+struct cs_extra_equipment {
+    const struct cs_upgrade *purchases;
+    size_t n_purchases;
+    struct cs_price price;
+    bool can_split; /* a failover pair that loses changes in a split brain */
 };
 
 #endif

@@ -383,6 +383,7 @@ static bool share_settings(const struct finding *f, struct cs_found_way *it)
     if (equal != NULL) {
         contend_with(f, it, equal->evaluation);
         way->reserve_us = way->service->downtime_us.value - it->service->downtime_us.value;
+        way->reserve_chance = cs_chances_of(f->arena, &it->cases).all;
     }
     return equal != NULL;
 }

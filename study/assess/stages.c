@@ -143,7 +143,9 @@ static const struct cs_combination *combination_of(const struct cs_ends *ends, s
                 search, cs_upgrades_of(search->upgrades, known[i]));
             if (stand_alike(&it->standings[g], &other->combination->standings[g])) {
                 standings[g] = known[i]->standings[g];
-                found++;
+                /* The screening doesn't count in how many runs a failure misses a limit. */
+                found += standings[g].all.n_missed_by == 0 ||
+                         compare(search, other, stage.screened)[goals->list[g].subject];
                 break;
             }
         }

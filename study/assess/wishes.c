@@ -409,6 +409,9 @@ bool cs_apply_wishes(struct cs_arena *arena, const struct cs_design *design,
         (budget.text != NULL && !read_budget(arena, budget, recipes, upgrades, diags))) {
         return false;
     }
+    if (recipes->currency.text != NULL) {
+        recipes->currency = *cs_with_currency(arena, design, &recipes->currency);
+    }
     for (size_t i = 0; i < recipes->count; i++) {
         struct cs_price *price = &recipes->list[i].price;
         /* A part that costs nothing is still no setting. */

@@ -88,7 +88,7 @@ static void add_mark(struct cs_single_standing *standing, const struct mark *mar
 {
     if (standing->result == CS_TARGET_NONE && !mark->is_vacuous) {
         const bool is_forced = cs_has_task(mark->outage.tasks, CS_TASK_FORCE_FAILOVER) &&
-                               mark->outage.at_most < CS_TIME_MAX;
+                               mark->outage.at_most < CS_TIME_MAX && !mark->takes_control_room;
         *standing = (struct cs_single_standing){
             .result = mark->outage.missed ? CS_TARGET_MISSED : CS_TARGET_MET,
             .type = mark->type,

@@ -310,12 +310,13 @@ Test(misreading, failures_that_lose_no_data_meet_a_limit_for_their_type)
 
 Test(misreading, a_rare_overlap_neither_leads_a_campaign_nor_levels_a_comparison)
 {
-    expect(INIT "--sql availability-group --target 'Log in=99%;Log in=server 5m' >o; "
-                "@ init design e.json --nodes N1 --target 'Log in=99%;Log in=server 5m' >o; "
-                "{ @ campaign d.json --years 3000 --width 900; "
-                "@ compare e.json d.json --years 3000 --width 900; } | "
-                "grep -o -e '^Log-in meets' -e 'but only when' -e 'Unless failures overlap, B'",
-           "Log-in meets\nbut only when\nUnless failures overlap, B\n");
+    expect(INIT
+           "--sql availability-group --target 'Log in=99%;Log in=server 5m' >o; "
+           "@ init design e.json --nodes N1 --target 'Log in=99%;Log in=server 5m' >o; "
+           "{ @ campaign d.json --years 3000 --width 900; "
+           "@ compare e.json d.json --years 3000 --width 900; } | "
+           "grep -o -e '^Log-in meets' -e 'but only when' -e 'B meets a target for log-in unless'",
+           "Log-in meets\nbut only when\nB meets a target for log-in unless\n");
 }
 
 Test(misreading, a_guessed_place_is_neither_a_fact_nor_a_flaw)
@@ -367,7 +368,7 @@ Test(misreading, a_table_of_architectures_has_the_chance_of_a_met_target)
 {
     expect(INIT "--target 'Log in=99.95%' >o; @ compare d.json --architectures --years 100 "
                 "--report r.md >o; "
-                "grep -c '(met)' r.md; grep -c '(met in . of 10 cases)' r.md",
+                "grep -c '(met)' r.md; grep -c '^| Log in.*(met in . of 10 cases)' r.md",
            "0\n1\n");
 }
 

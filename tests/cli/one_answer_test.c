@@ -196,3 +196,12 @@ Test(one_answer, a_forced_failover_keeps_its_cause_with_any_number_of_threads)
         "test -s one && cmp one three && echo same",
         0, "same\n");
 }
+
+Test(one_answer, a_step_is_credited_with_its_own_gain)
+{
+    expect("@ init design d.json --template xprotect --sites 2 --sql availability-group --target "
+           "'Log in=99.99%' --target 'Log in=5m' >o; @ assess d.json --years 100 --forbid "
+           "architecture --json | jq '[.before, .steps[0] | .givenTargets[].types[]? | "
+           "select(.type == \"software\").missesPerYear] | .[1] < 0.9 * .[0]'",
+           0, "true\n");
+}

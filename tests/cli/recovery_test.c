@@ -66,8 +66,8 @@ Test(recovery, compare_leads_with_the_target_that_only_one_design_meets)
     expect(TWO_ROOMS "@ assess d.json --years 100 --forbid architecture --save e.json >o; "
                      "@ compare d.json e.json --years 1000 --width 900 >o; head -2 o",
            0,
-           "does best against the targets.\nB meets a target for log-in that A "
-           "misses: outages up to 10 min (room failure).");
+           "does best against the targets.\nUnlike A, B meets a target for log-in: outages up to "
+           "10 min (room failure).");
     expect("cat o", 0, "Choose design B");
     expect("@ compare d.json e.json --years 1000 --width 900 --target 'Log in=99.999%' "
            "--target 'Log in=room 10m'",

@@ -81,11 +81,10 @@ Test(comparison_page, a_target_that_only_one_meets_is_the_headline)
     struct cs_sizing_comparison *comparison = made_comparison(arena, &usual, 2);
     set_target(comparison, 0, CS_TARGET_MISSED);
     set_target(comparison, 1, CS_TARGET_MET);
-    EXPECT_PAGE(
-        comparison,
-        "**Design B (two nodes) does best against the targets.**\n\nB meets a target for log-in "
-        "that A misses",
-        "\n| Log in | 99.9772 % (2 h) | **Missed by 15 h** | Met |\n");
+    EXPECT_PAGE(comparison,
+                "**Design B (two nodes) does best against the targets.**\n\nUnlike A, B meets a "
+                "target for log-in",
+                "\n| Log in | 99.9772 % (2 h) | **Missed by 15 h** | Met |\n");
     cs_arena_free(arena);
 }
 

@@ -71,6 +71,12 @@ static void tell_needs(struct cs_document *document, const struct cs_architectur
                    CS_INK_FAINT, 0);
         cs_tell_cell(document, cs_say_upgrades(document, &way->improvements[i], 1, ""));
     }
+    if (way == all->choice && all->as_designed != NULL &&
+        strcmp(way->edition, all->as_designed->edition) != 0) {
+        cs_doc_fact(document, CS_T_SQL_SERVER,
+                    CS_SAID(document, CS_T_WAYS_OTHER_EDITION, {"after", way->edition},
+                            {"before", all->as_designed->edition}));
+    }
     const bool is_narrow = way == all->choice && all->has_deciding_goal && 2 * way->chances.all < 1;
     cs_doc_fact(document, is_narrow ? CS_T_WAYS_FOR_MARGIN : CS_T_WAYS_OPTIONAL,
                 cs_say_way_reserve(document, way));
@@ -120,6 +126,31 @@ void cs_tell_ways_briefly(struct cs_document *document,
 
 /* ---- Pages ---- */
 
+/* A way that meets its targets without a rival's free setting would look worse than it is. */
+static void tell_reserves(struct cs_document *document, const struct cs_architectures *all)
+{
+    const struct cs_way *way = NULL;
+    bool has_any = false;
+    for (size_t i = 0; (way = cs_way_shown(all, i)) != NULL; i++) {
+        has_any = has_any || way->reserve_chance > 0;
+    }
+    if (!has_any) {
+        return;
+    }
+    cs_tell_cell(document, cs_doc_fixed(document, CS_T_WAYS_WITH_OPTIONAL));
+    for (size_t i = 0; (way = cs_way_shown(all, i)) != NULL; i++) {
+        cs_tell_cell(
+            document,
+            way->reserve_chance == 0
+                ? ""
+                : cs_say_with(document,
+                              cs_say_roughly(document->arena,
+                                             way->service->downtime_us.value - way->reserve_us),
+                              CS_SAID(document, CS_T_WAYS_MET_IN,
+                                      {"cases", cs_say_cases(document, way->reserve_chance)})));
+    }
+}
+
 static void tell_targets(struct cs_document *document, const struct cs_architectures *all)
 {
     struct cs_column columns[CS_WAYS + 2] = {{"", CS_ALIGN_START, 1}};
@@ -144,6 +175,7 @@ static void tell_targets(struct cs_document *document, const struct cs_architect
                                  way->chances.each[g]);
         }
     }
+    tell_reserves(document, all);
 }
 
 void cs_tell_way_standing(struct cs_document *document, const struct cs_goal *goal,

@@ -117,7 +117,7 @@ static void tell_steps(struct cs_document *document, const struct cs_sweep_summa
 void cs_tell_sweep_verdict(struct cs_document *document, const struct cs_sweep_summary *summary)
 {
     const struct cs_paragraphs *verdict = &summary->verdict;
-    cs_doc_answer(document, verdict->list[0].ink, verdict->list[0].text);
+    cs_doc_headline(document, verdict->list[0].ink, verdict->list[0].text, NULL);
     cs_tell_paragraphs(document, &(struct cs_paragraphs){verdict->list + 1, verdict->count - 1});
     cs_tell_paragraphs(document, &summary->gaps);
     cs_tell_paragraphs(document, &summary->warnings);
@@ -125,10 +125,18 @@ void cs_tell_sweep_verdict(struct cs_document *document, const struct cs_sweep_s
 
 void cs_tell_sweep_summary(struct cs_document *document, const struct cs_sweep_summary *summary)
 {
-    cs_doc_gap(document);
+    cs_doc_section(document, "answer", CS_T_ANSWER);
     tell_steps(document, summary);
     cs_tell_target_rows(document, &summary->targets, NULL);
     cs_doc_gap(document);
     cs_tell_paragraphs(document, &summary->reasons);
+    bool is_missed = false;
+    for (size_t i = 0; i < summary->targets.count; i++) {
+        const struct cs_target_row *row = &summary->targets.list[i];
+        is_missed |= row->standings[0] == CS_STANDING_MISSED && !row->is_by_overlaps[0];
+    }
+    if (document->is_screen && is_missed) {
+        cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_FRONT_ASK_ASSESS));
+    }
     cs_doc_text(document, CS_INK_FAINT, summary->basis);
 }

@@ -114,10 +114,21 @@ static const char *say_score(const struct cs_document *words, const struct score
                : said;
 }
 
+bool cs_meets_all_targets(const struct cs_sizing *sizing, enum cs_sizing_standing least)
+{
+    const struct score score = find_score(sizing);
+    const size_t uncertain = least == CS_STANDING_MET ? 0 : score.of[CS_STANDING_MET_UNCERTAIN];
+    return score.total > 0 &&
+           score.of[CS_STANDING_MET] + uncertain + score.by_overlaps == score.total;
+}
+
 const char *cs_say_score(const struct cs_document *words, const struct cs_sizing *sizing)
 {
     const struct score score = find_score(sizing);
-    return say_score(words, &score);
+    const size_t uncertain = score.of[CS_STANDING_MET_UNCERTAIN];
+    return uncertain > 0 && uncertain + score.of[CS_STANDING_MET] == score.total
+               ? cs_doc_fixed(words, CS_T_FRONT_IS_MET_IF)
+               : say_score(words, &score);
 }
 
 const char *cs_say_misses(const struct cs_document *words, const struct cs_sizing *sizing)

@@ -1,6 +1,7 @@
 /* The summary of a comparison: which design is better, for which services, and why. */
 #include <math.h>
 
+#include "reports/campaigns/architectures/words.h"
 #include "reports/campaigns/summary/ranges.h"
 
 static const char *say_design(const struct cs_document *document, const struct cs_pair *pair,
@@ -68,6 +69,34 @@ static void tell_designs(struct cs_document *document, const struct cs_compariso
         }
     }
     cs_tell_optional(document, CS_INK_FAINT, summary->designs_left_out);
+}
+
+static void tell_extras(struct cs_document *document, const struct cs_comparison_summary *summary)
+{
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_DESIGN), CS_ALIGN_START, 2},
+        {cs_doc_fixed(document, CS_T_BUY_EXTRA), CS_ALIGN_START, 5},
+        {cs_doc_fixed(document, CS_T_ASSESS_COST), CS_ALIGN_END, 0}};
+    const char *split = NULL;
+    cs_doc_gap(document);
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    for (size_t i = 0; i < summary->n_designs; i++) {
+        const struct cs_extra_equipment *extra =
+            &summary->comparison->extras[summary->designs[i].design];
+        cs_tell_cell(document, summary->designs[i].label);
+        const char *parts = cs_say_upgrades(document, extra->purchases, extra->n_purchases, ", ");
+        cs_tell_cell(document, parts != NULL ? parts : cs_doc_fixed(document, CS_T_NONE));
+        cs_tell_cell(document,
+                     extra->n_purchases == 0 ? "" : cs_say_price(document, &extra->price));
+        if (extra->can_split) {
+            split = cs_join(document, split, ", ",
+                            cs_design_letter(document->arena, summary->designs[i].design));
+        }
+    }
+    if (split != NULL) {
+        cs_doc_text(document, CS_INK_PLAIN,
+                    cs_join(document, split, ": ", cs_doc_fixed(document, CS_T_WAYS_SPLIT)));
+    }
 }
 
 static void tell_ranges(struct cs_document *document, const struct cs_comparison_summary *summary)
@@ -185,17 +214,17 @@ void cs_tell_comparison_verdict(struct cs_document *document,
 void cs_tell_comparison_summary(struct cs_document *document,
                                 const struct cs_comparison_summary *summary)
 {
-    if (summary->n_designs > 2) {
-        tell_designs(document, summary);
-    } else { /* the table of services has their figures */
+    if (summary->comparison->extras != NULL) {
+        tell_extras(document, summary);
+    } else if (summary->n_designs == 2) {
         cs_doc_gap(document);
         cs_doc_facts(document);
         for (int side = 0; side < 2; side++) {
             cs_tell_cell(document, say_design(document, &summary->pair, side));
             cs_tell_cell(document, summary->pair.titles[side]);
         }
-        tell_services(document, summary);
     }
+    (summary->n_designs > 2 ? tell_designs : tell_services)(document, summary);
     cs_tell_target_rows(document, &summary->targets, summary->pair.letters);
     if (summary->n_recommendations > 0) {
         cs_doc_section(document, "advice", CS_T_RECOMMENDATIONS);

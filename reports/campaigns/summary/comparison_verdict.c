@@ -1,6 +1,7 @@
 /* The verdict on a comparison, and which design to choose. */
 #include "reports/campaigns/summary/ranges.h"
 #include "reports/campaigns/verdicts.h"
+#include "study/architectures/result.h"
 
 enum { TITLE = 40 }; /* columns of a design's title in a headline */
 
@@ -198,6 +199,40 @@ static const char *say_effect(const struct cs_document *words, const struct cs_p
                    {"high", said.high}, {"level", cs_say_level(words, pair->designs[0])});
 }
 
+/* Whatever the missing prices are. */
+static bool costs_less(const struct cs_sizing_comparison *comparison, size_t one, size_t other)
+{
+    if (comparison->extras == NULL) {
+        return one == 0 && comparison->prices != NULL && comparison->prices[other] != NULL;
+    }
+    const struct cs_price *own = &comparison->extras[one].price;
+    const struct cs_price *rival = &comparison->extras[other].price;
+    return own->unpriced == 0 && own->cents < rival->cents + rival->unpriced;
+}
+
+/* The cheapest design that has the targets of `choice` and none below `standing`; else `choice`. */
+static size_t find_cheapest(const struct cs_document *words,
+                            const struct cs_sizing_comparison *comparison, size_t choice,
+                            enum cs_sizing_standing standing)
+{
+    for (size_t i = 0; choice != SIZE_MAX && i < comparison->n_designs; i++) {
+        if (costs_less(comparison, i, choice) &&
+            cs_meets_all_targets(comparison->designs[i], standing) &&
+            cs_have_same_targets(words, comparison->designs[i], comparison->designs[choice])) {
+            choice = i;
+        }
+    }
+    return choice;
+}
+
+static const char *say_cheaper(const struct cs_document *words,
+                               const struct cs_sizing_comparison *comparison, size_t choice)
+{
+    const size_t cheaper = find_cheapest(words, comparison, choice, CS_STANDING_MET_UNCERTAIN);
+    return CS_SAID(words, cheaper == choice ? CS_T_SIZE_NOT_BY_PRICE : CS_T_FRONT_CHEAPER_IF,
+                   {"letter", cs_design_letter(words->arena, cheaper)});
+}
+
 static struct cs_sizing_recommendation choose(const struct cs_document *words,
                                               const struct cs_comparison_summary *summary,
                                               bool by_targets)
@@ -222,8 +257,7 @@ static struct cs_sizing_recommendation choose(const struct cs_document *words,
                     {"name", name}),
             say_effect(words, pair), note == NULL ? "" : note};
     }
-    const char *costs = cs_doc_fixed(
-        words, pair->comparison->prices == NULL ? CS_T_FRONT_NO_COSTS : CS_T_SIZE_NOT_BY_PRICE);
+    const char *costs = say_cheaper(words, pair->comparison, summary->choice);
     const char *misses = cs_say_misses(words, pair->comparison->designs[summary->choice]);
     bool is_in_pair = summary->choice == 0 || summary->choice == pair->rival;
     const char *against = advantages[summary->choice == 0];
@@ -275,8 +309,17 @@ static void recommend(const struct cs_document *words, struct cs_comparison_summ
     const char *const *letters = is_reversed ? summary->close.letters : pair->letters;
     struct cs_sizing_recommendation *list = summary->recommendations;
     list[summary->n_recommendations++] = choose(words, summary, by_targets);
+    const size_t cheapest = find_cheapest(words, pair->comparison, summary->choice,
+                                          CS_STANDING_MET);
+    const bool by_price = cheapest != summary->choice;
+    if (by_price) {
+        summary->choice = cheapest;
+        list[0].title = CS_SAID(words, CS_T_FRONT_CHOOSE,
+                                {"letter", cs_design_letter(words->arena, cheapest)});
+        list[0].note = cs_doc_fixed(words, CS_T_FRONT_CHEAPER);
+    }
     list[0].note = add_prices(words, summary, list[0].note);
-    bool is_about_pair = !summary->close.is_close &&
+    bool is_about_pair = !by_price && !summary->close.is_close &&
                          (summary->choice == SIZE_MAX ||
                           (cs_is_significant(pair->means) &&
                            (summary->choice == 0 || summary->choice == pair->rival)));

@@ -123,6 +123,10 @@ bool cs_have_same_targets(const struct cs_document *words, const struct cs_sizin
 /* That a chosen design is not enough; NULL: it misses no target, or only by overlaps. */
 const char *cs_say_misses(const struct cs_document *words, const struct cs_sizing *sizing);
 
+/* Whether it has targets, and meets them unless failures overlap. `least` is CS_STANDING_MET or
+ * CS_STANDING_MET_UNCERTAIN. */
+bool cs_meets_all_targets(const struct cs_sizing *sizing, enum cs_sizing_standing least);
+
 /* "1 of 3 targets missed"; "" without targets (campaign_verdict.c). */
 const char *cs_say_score(const struct cs_document *words, const struct cs_sizing *sizing);
 

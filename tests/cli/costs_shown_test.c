@@ -1,0 +1,80 @@
+/* Every command that recommends equipment says what it costs, by the same prices. */
+#include <criterion/criterion.h>
+
+#include "tests/cli/test/suite_support.h"
+
+#define PORT                                                                                       \
+    "@ init design --template xprotect --sites 2 --sql availability-group --witness-in A "         \
+    "--control-room B --target 'Log in=site 10m' | jq '.Costs = {witness: \"EUR 800\", node: "     \
+    "\"EUR 7,000\"}' >d.json; "
+
+Test(costs_shown, a_witness_has_its_price_in_any_place)
+{
+    expect(PORT "@ assess d.json --list --width 900 | grep witness-place", 0, "EUR 800");
+    expect("@ assess d.json --list --width 900 --set Costs.witness-place=300 --price witness=900 | "
+           "grep witness-place",
+           0, "EUR 300");
+}
+
+Test(costs_shown, a_review_prices_its_advice_in_the_document)
+{
+    expect(PORT "@ check d.json --report r.md >o; grep -c 'to a third place (EUR 800)' r.md", 0,
+           "1\n");
+}
+
+#define CLUSTER_AND_PAIR                                                                           \
+    "@ init design --template xprotect | jq '.Costs = {\"shared-storage\": \"20000\", "            \
+    "\"heartbeat-network\": \"400\", \"failover-licence\": \"EUR 4,500\"}' >a.json; @ init "       \
+    "design b.json --template failover-pair >o; "
+
+Test(costs_shown, a_comparison_prices_the_equipment_that_differs)
+{
+    expect(CLUSTER_AND_PAIR "@ compare a.json b.json --years 20 --width 900 | tr -s ' ' | tee o", 0,
+           "shared storage (EUR 20,000), heartbeat network (EUR 400) EUR 20,400\n");
+    expect("cat o", 0, "failover licence (EUR 4,500) EUR 4,500\nB: Without a heartbeat cable");
+}
+
+Test(costs_shown, an_owned_design_needs_no_equipment)
+{
+    expect(CLUSTER_AND_PAIR "jq '.Assessment.Owned = true' a.json >c.json; @ compare c.json b.json "
+                            "--years 20 --width 900 | grep -A1 'Extra equipment'",
+           0, " none\n");
+}
+
+Test(costs_shown, a_choice_names_the_edition_that_it_changes)
+{
+    expect("@ init design d.json --template xprotect --nodes N1 --cameras 50 --target 'Log in=99%' "
+           ">o; @ compare d.json --architectures --years 20",
+           0, "Express instead of Enterprise");
+}
+
+Test(costs_shown, a_sweep_that_misses_its_target_points_to_assess)
+{
+    expect("@ init design d.json --template sql --target 99.9999% >o; @ sweep d.json --vary "
+           "OperatorReaction=10m,2h --years 200",
+           0, "at what cost: clustersim assess");
+}
+
+Test(costs_shown, the_cheaper_design_is_chosen_if_it_surely_meets_the_targets)
+{
+    expect("@ init design a.json --nodes VMS --template xprotect --target Recording=99.5% >o; @ "
+           "init design b.json --nodes VMS --template xprotect --standby-pool 1 >o; @ compare "
+           "a.json b.json --years 500",
+           0, "Choose design A. It meets all targets, and costs less.");
+}
+
+Test(costs_shown, no_purchase_is_promised_to_meet_a_target_that_some_runs_miss)
+{
+    expect("@ init design d.json --template xprotect --hosts 2 --hypervisor hyper-v "
+           "--recording-servers 4 --hot-standbys 2 --cameras 400 --target Recording=1m >o; @ run "
+           "d.json --fault 'PowerLoss REC3' --json | jq -c '[.. | objects | select(.targetsFixed > "
+           "0) | .id | split(\":\")[0]] | unique'",
+           0, "[\"hot-standby\"]\n");
+}
+
+Test(costs_shown, rivals_are_also_shown_with_the_free_setting_of_the_choice)
+{
+    expect("@ init design d.json --template xprotect --target 'Log in=99.95%' >o; @ compare d.json "
+           "--architectures --years 1000 --report r.md >o; grep '^| With its optional' r.md",
+           0, "(met in");
+}
