@@ -157,7 +157,7 @@ struct cs_sizing_service {
 struct cs_sizing_rate {
     const char *name;  /* its identifier, "Failovers", "Time with fewer than two nodes" … */
     const char *title; /* for people */
-    const char *unit;  /* "a year", "of the time", "of work lost a year" (microseconds) */
+    const char *unit;  /* "a year" or "of the time". CS_RATE_TIME is lost data, in microseconds */
     enum cs_rate_form { CS_RATE_COUNT, CS_RATE_SHARE, CS_RATE_TIME } form;
     struct cs_estimate value;
 };

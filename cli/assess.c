@@ -69,7 +69,7 @@ static const struct cs_option options[] = {
     CS_HEADING("Changes"),
     {"list", NULL, "list the possible changes with their ids, and simulate nothing"},
     {"price", "ID=AMOUNT", "a price, such as \"mirror=EUR 18,000\"; may be repeated"},
-    {"budget", "AMOUNT", "the best design for this money, such as \"EUR 15,000\""},
+    {"budget", "AMOUNT", "the best changes for this money, such as \"EUR 15,000\""},
     {"forbid", "ID", "never recommend this change; may be repeated"},
     {"try", "CHANGE", "also try \"TITLE: PATH=VALUE; PATH=VALUE\"; may be repeated"},
     CS_HEADING("Simulation"),

@@ -152,7 +152,8 @@ static bool find_entries(const struct cs_args *args, struct alternatives *all, i
         return false;
     }
     *status = CS_EXIT_HELD;
-    for (size_t i = 0; i < all->count; i++) {
+    /* A variant would repeat the errors of the first design. */
+    for (size_t i = 0; i < all->count && (i < args->n_operands || all->scenarios[0] != NULL); i++) {
         const struct entry *entry = &all->entries[i];
         const struct cs_source *source = i < args->n_operands
                                              ? cs_source_open(args->arena, entry->path,
@@ -322,7 +323,7 @@ static const struct cs_option options[] = {
     CS_HEADING("Architectures"),
     {"architectures", NULL, "compare the design in each architecture of XProtect"},
     {"price", "ID=AMOUNT", "a price, such as \"node=EUR 9,000\"; may be repeated"},
-    {"budget", "AMOUNT", "the most to spend on the design as it is, such as \"EUR 15,000\""},
+    {"budget", "AMOUNT", "the most that an architecture may cost, such as \"EUR 15,000\""},
     {"forbid", "ID", "rule out an architecture, purchase or setting; may be repeated"},
     {"try", "CHANGE", "also try this change in the present architecture, as in assess"},
     {"save-designs", "FOLDER", "write the design of each architecture"},

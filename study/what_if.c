@@ -198,6 +198,19 @@ static bool *places_that_fit(struct cs_arena *arena, const struct cs_catalogue *
     return fits;
 }
 
+/* The first failure of the part that follows the name's first word; NULL. */
+static const char *failure_of_part(const struct cs_catalogue *catalogue, const char *name)
+{
+    const char *part = strchr(name, ' ');
+    for (size_t i = 0; part != NULL && i < catalogue->count; i++) {
+        const char *own = catalogue->list[i].fault.name;
+        if (!catalogue->list[i].planned && cs_same_name(strchr(own, ' '), part)) {
+            return own;
+        }
+    }
+    return NULL;
+}
+
 /* The only place that the match's name fits; else SIZE_MAX, and the match says what else fits. */
 static size_t guess_place(struct cs_arena *arena, const struct cs_catalogue *catalogue,
                           struct cs_fault_match *match)
@@ -221,7 +234,8 @@ static size_t guess_place(struct cs_arena *arena, const struct cs_catalogue *cat
         return last;
     }
     match->several = count == 0 ? NULL : listed;
-    match->nearest = cs_nearest(match->name, names, n_names);
+    const char *nearest = cs_nearest(match->name, names, n_names);
+    match->nearest = nearest != NULL ? nearest : failure_of_part(catalogue, match->name);
     return SIZE_MAX;
 }
 

@@ -99,8 +99,8 @@ static void add_review(const struct cs_assessment_layout *layout)
     cs_summary_section(document, "review", cs_doc_fixed(document, CS_T_REVIEW),
                        has_after ? cs_doc_fixed(document, CS_T_ASSESS_WITHOUT_CHANGES) : NULL);
     cs_doc_text(document, CS_INK_PLAIN,
-                cs_join(document, say_review(layout, CS_BEFORE, report->review), " ",
-                        has_after ? say_review(layout, CS_AFTER, report->review_after) : NULL));
+                has_after ? say_review(layout, CS_AFTER, report->review_after)
+                          : say_review(layout, CS_BEFORE, report->review));
     const struct cs_review_summary *review = cs_review_summary_make(
         document->arena, document->cover->language, report->review);
     if (has_all_findings(layout)) {

@@ -16,14 +16,15 @@ static const char *say(const struct cs_assessment_summary *summary, enum cs_fixe
     const struct cs_document *words = summary->words;
     const struct cs_assessment *assessment = summary->assessment;
     const char *exception = cs_say_exception(words, row, CS_AFTER);
-    const bool has_better = has_better_architecture(assessment);
-    const char *beyond = !has_better && cs_is_short_of_money(assessment)
+    const char *beyond = cs_is_short_of_money(assessment)
                              ? CS_SAID(words, CS_T_ASSESS_OUT_OF_BUDGET,
                                        {"budget", cs_say_amount(words, assessment->budget)})
-                             : cs_doc_fixed(words, has_better ? CS_T_WAYS_OUT_OF_REACH
-                                                   : assessment->unlimited.combination != NULL
+                             : cs_doc_fixed(words, assessment->unlimited.combination != NULL
                                                        ? CS_T_ASSESS_OUT_OF_PRICED
                                                        : CS_T_ASSESS_OUT_OF_REACH);
+    if (has_better_architecture(assessment)) {
+        beyond = CS_SAID(words, CS_T_WAYS_OUT_OF_REACH, {"text", beyond});
+    }
     return cs_doc_sentence(
         words,
         CS_SAID(words, text, {"name", row->in_text}, {"target", cs_say_goal(words, row->goal)},

@@ -191,7 +191,7 @@ static const char *say_value(const struct cs_drawing *drawing, const char *text)
     const char *mean = cs_mean_text(drawing->arena, text);
     return cs_duration_read(mean, &time) && time >= CS_YEAR
                ? cs_say_length(drawing->arena, drawing->language, (double)time)
-               : mean;
+               : cs_sweep_duration(drawing->arena, mean);
 }
 
 /* The steps of the first parameter, and where they lie between 0 and 1. */
@@ -369,7 +369,7 @@ void cs_draw_curve(struct cs_canvas *canvas)
         if (sweep->paths[1] != NULL) {
             explain_curve(drawing, &legend, i, true,
                           CS_SAID(&canvas->words, CS_T_SIZE_SETTING,
-                                  {"path", cs_sweep_title(sweep, 1)},
+                                  {"path", cs_sweep_title(&canvas->words, sweep, 1)},
                                   {"value", sweep->steps[i].values[1]}));
         }
     }

@@ -1,4 +1,5 @@
 /* One or two parameters varied. */
+#include <math.h>
 #include <string.h>
 
 #include "reports/campaigns/change_title.h"
@@ -38,7 +39,10 @@ static const char *say_path(const struct cs_document *document, const struct cs_
 {
     const char *often = say_failure(document, sweep, path, ".Every", CS_T_SIZE_HOW_OFTEN);
     const char *lasts = say_failure(document, sweep, path, ".Repair", CS_T_SIZE_HOW_LONG);
-    return often != NULL ? often : lasts != NULL ? lasts : path;
+    const char *own = strcmp(path, "OperatorReaction") == 0
+                          ? cs_doc_fixed(document, CS_T_SIZE_REACTION)
+                          : path;
+    return often != NULL ? often : lasts != NULL ? lasts : own;
 }
 
 const char *cs_sweep_value(const struct cs_document *document, const struct cs_sizing_sweep *sweep,
@@ -76,7 +80,7 @@ const char *cs_sweep_axis(const struct cs_document *document, const struct cs_si
                                     CS_T_SIZE_ONCE_EVERY);
     const char *lasts = say_failure(document, sweep, sweep->paths[0], ".Repair",
                                     CS_T_SIZE_MENDED_AFTER);
-    return often != NULL ? often : lasts != NULL ? lasts : cs_sweep_title(sweep, 0);
+    return often != NULL ? often : lasts != NULL ? lasts : cs_sweep_title(document, sweep, 0);
 }
 
 /* How far it is from the lowest downtime. */
@@ -117,32 +121,39 @@ static void add_step(struct cs_document *document, const struct cs_sizing_sweep 
     }
 }
 
-const char *cs_sweep_title(const struct cs_sizing_sweep *sweep, size_t parameter)
+const char *cs_sweep_title(const struct cs_document *document, const struct cs_sizing_sweep *sweep,
+                           size_t parameter)
 {
+    const char *path = sweep->paths[parameter];
+    const char *words = path == NULL ? NULL : say_path(document, sweep, path);
+    if (words != path) {
+        return cs_doc_sentence(document, words);
+    }
     const char *tails[2] = {NULL, NULL};
     for (size_t i = 0; i < 2 && sweep->paths[i] != NULL; i++) {
         const char *point = strrchr(sweep->paths[i], '.');
         tails[i] = point == NULL || point[1] == '\0' ? sweep->paths[i] : point + 1;
     }
     bool same = tails[1] != NULL && strcmp(tails[0], tails[1]) == 0;
-    return same ? sweep->paths[parameter] : tails[parameter];
+    return same ? path : tails[parameter];
 }
 
-/* NULL for a second parameter that the sweep doesn't have. */
-static const char *say_column(const struct cs_document *document,
-                              const struct cs_sizing_sweep *sweep, size_t parameter)
+const char *cs_sweep_duration(struct cs_arena *arena, const char *value)
 {
-    const char *path = sweep->paths[parameter];
-    const char *words = path == NULL ? NULL : say_path(document, sweep, path);
-    return words != path ? words : cs_sweep_title(sweep, parameter);
+    const int digits = (int)strspn(value, "0123456789.");
+    const char *unit = value + digits;
+    const bool is_duration = digits > 0 && strlen(unit) == 1 && strchr("smhd", *unit) != NULL;
+    return is_duration
+               ? cs_arena_printf(arena, "%.*s %s", digits, value, *unit == 'm' ? "min" : unit)
+               : value;
 }
 
 static void tell_curve(struct cs_document *document, const struct cs_sizing_sweep *sweep,
                        const char *subject, bool first)
 {
     const struct cs_column columns[] = {
-        {say_column(document, sweep, 0), CS_ALIGN_START, 1},
-        {say_column(document, sweep, 1), CS_ALIGN_START, 1},
+        {cs_sweep_title(document, sweep, 0), CS_ALIGN_START, 1},
+        {cs_sweep_title(document, sweep, 1), CS_ALIGN_START, 1},
         {cs_doc_fixed(document, CS_T_AVAILABILITY), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_DOWNTIME_PER_YEAR), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_OUTAGES_YEAR), CS_ALIGN_END, 0},
@@ -164,11 +175,13 @@ static void tell_curve(struct cs_document *document, const struct cs_sizing_swee
     }
 }
 
+/* A picture can't show a difference of a thousandth. */
 static bool is_constant(const struct cs_sizing_sweep *sweep, const struct cs_sizing_service *first)
 {
     for (size_t i = 1; i < sweep->n_steps; i++) {
         const struct cs_sizing_service *it = cs_sizing_find(sweep->steps[i].sizing, first->subject);
-        if (it == NULL || it->downtime_us.value != first->downtime_us.value) {
+        if (it == NULL || fabs(it->downtime_us.value - first->downtime_us.value) >
+                              first->downtime_us.value / 1000) {
             return false;
         }
     }
@@ -202,7 +215,7 @@ static void tell_curves(struct cs_document *document, const struct cs_sweep_summ
     }
 }
 
-/* A copy whose values are in words where they are distributions. */
+/* A copy whose values are in words where they are distributions or durations. */
 static const struct cs_sizing_sweep *in_words(const struct cs_document *words,
                                               const struct cs_sizing_sweep *sweep)
 {
@@ -210,9 +223,10 @@ static const struct cs_sizing_sweep *in_words(const struct cs_document *words,
     struct cs_sizing_step *steps = CS_COPY_ARRAY(words->arena, sweep->steps, sweep->n_steps);
     for (size_t i = 0; i < sweep->n_steps; i++) {
         for (size_t k = 0; k < 2 && sweep->paths[k] != NULL; k++) {
-            if (strchr(steps[i].values[k], '(') != NULL) {
-                steps[i].values[k] = cs_say_parameter(words, steps[i].values[k]);
-            }
+            const char *value = steps[i].values[k];
+            steps[i].values[k] = strchr(value, '(') != NULL
+                                     ? cs_say_parameter(words, value)
+                                     : cs_sweep_duration(words->arena, value);
         }
     }
     copy->steps = steps;

@@ -99,9 +99,13 @@ const char *cs_sweep_setting(const struct cs_document *document,
                              const struct cs_sizing_sweep *sweep,
                              const struct cs_sizing_step *step);
 
-/* What the first or second parameter is called: the last part of its path, unless both end in the
- * same one. */
-const char *cs_sweep_title(const struct cs_sizing_sweep *sweep, size_t parameter);
+/* The first or second parameter in words; else the last part of its path, unless both end in the
+ * same one. NULL for a second parameter that the sweep doesn't have. */
+const char *cs_sweep_title(const struct cs_document *document, const struct cs_sizing_sweep *sweep,
+                           size_t parameter);
+
+/* "15 min" for "15m", without rounding. Other values stay as they are. */
+const char *cs_sweep_duration(struct cs_arena *arena, const char *value);
 
 /* The title of an axis of the first parameter, in words where it is a failure's. */
 const char *cs_sweep_axis(const struct cs_document *document, const struct cs_sizing_sweep *sweep);

@@ -11,7 +11,7 @@ static const char *bind(struct cs_arena *arena, const char *text)
     struct cs_text out = {0};
     cs_text_add(&out, "", 0);
     for (size_t i = 0; text[i] != '\0'; i++) {
-        bool bound = text[i] == ' ' && cs_is_in_duration(text, i);
+        bool bound = text[i] == ' ' && cs_is_in_quantity(text, i);
         cs_text_add(&out, bound ? CS_BOUND_BLANK : text + i, bound ? strlen(CS_BOUND_BLANK) : 1);
     }
     return cs_text_keep(arena, &out);

@@ -26,19 +26,27 @@ const char *cs_design_gap_text(struct cs_arena *arena, const struct cs_language 
                      {"step", gap->what_to_do}, {"word", gap->word});
 }
 
+static bool is_purchase(const struct cs_review_item *row)
+{
+    const struct cs_advice *remedy = row->first->remedy;
+    return remedy != NULL && remedy->n_changes > 0 && remedy->purchases > 0 &&
+           row->first->cost == NULL;
+}
+
+static const char *remedy_of(const struct cs_review_item *row)
+{
+    return is_purchase(row) ? row->first_step : row->first->what_to_do;
+}
+
 /* The remedy; that of the row above is not repeated. */
 static const char *to_do_text(const struct cs_document *document, const struct cs_review_item *row,
                               const struct cs_review_item *first)
 {
-    const struct cs_advice *remedy = row->first->remedy;
-    if (row == first && remedy != NULL && remedy->n_changes > 0 && remedy->purchases > 0 &&
-        row->first->cost == NULL) {
-        return row->first_step;
-    }
-    return row == first || row->first->cost != NULL || first->first->cost != NULL
-               ? row->first->what_to_do
-               : CS_FILLED(document->arena, document->cover->language, CS_T_REVIEW_SAME,
-                           {"number", first->numbers});
+    const bool differs = row->first->cost != NULL || first->first->cost != NULL ||
+                         (is_purchase(first) && !cs_same_text(remedy_of(row), remedy_of(first)));
+    return row == first || differs ? remedy_of(row)
+                                   : CS_FILLED(document->arena, document->cover->language,
+                                               CS_T_REVIEW_SAME, {"number", first->numbers});
 }
 
 uint64_t cs_doc_findings(struct cs_document *document, const struct cs_review_summary *summary)

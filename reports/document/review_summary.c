@@ -166,9 +166,14 @@ static void add_rows(const struct making *making, const struct cs_design_finding
 {
     enum { FEW = 4, MOST = 8 };
     struct cs_review_summary *summary = making->summary;
-    size_t rows = count > FEW && other_names(making, first, count, NAMES_IN_TABLE) != NULL ? 1
-                  : count > MOST                                                           ? MOST
-                                                                                           : count;
+    bool has_one_step = true;
+    for (size_t i = 1; i < count && count <= FEW; i++) {
+        has_one_step &= cs_same_text(first_step_of(making, first),
+                                     first_step_of(making, &first[i]));
+    }
+    size_t rows = has_one_step && other_names(making, first, count, NAMES_IN_TABLE) != NULL ? 1
+                  : count > MOST                                                            ? MOST
+                                                                                            : count;
     for (size_t i = 0; i < rows; i++) {
         summary->rows[summary->n_rows++] = item_of(making, &first[i], i + 1 < rows ? 1 : count - i,
                                                    NAMES_IN_TABLE);
@@ -281,9 +286,7 @@ static void judge(const struct making *making)
     summary->totals = counts == NULL ? making->language->texts[CS_T_REVIEW_NONE] : counts;
     summary->counts = SAID(making, CS_T_REVIEW_COUNTS, {"counts", summary->totals},
                            {"warnings", warnings_text(making)},
-                           {"passed", decimal(making, review->passed)},
-                           {"failed", decimal(making, summary->n_checks)},
-                           {"idle", decimal(making, review->not_applicable)});
+                           {"passed", decimal(making, review->passed)});
     if (review->n_gaps > 0) {
         summary->unknown = unknown_text(making);
         summary->counts = cs_arena_printf(making->arena, "%s %s", summary->counts,

@@ -163,9 +163,22 @@ static bool is_between_units(const char *text, size_t blank)
            is_digit(text[number - 1]);
 }
 
-bool cs_is_in_duration(const char *text, size_t blank)
+/* A common currency before the blank, and a number behind it. */
+static bool is_after_currency(const char *text, size_t blank)
 {
-    return is_before_unit(text, blank) || is_between_units(text, blank);
+    static const char codes[][4] = {"EUR", "USD", "GBP", "CHF", "DKK",
+                                    "NOK", "SEK", "PLN", "CAD", "AUD"};
+    bool is = false;
+    for (size_t i = 0; blank >= 3 && is_digit(text[blank + 1]) && i < CS_LEN(codes); i++) {
+        is = is || memcmp(text + blank - 3, codes[i], 3) == 0;
+    }
+    return is;
+}
+
+bool cs_is_in_quantity(const char *text, size_t blank)
+{
+    return is_before_unit(text, blank) || is_between_units(text, blank) ||
+           is_after_currency(text, blank);
 }
 
 /* Takes the next line of at most `width` columns from the clean bytes between *at and `length`:
@@ -183,7 +196,7 @@ static size_t next_line(const char *bytes, size_t length, unsigned width, size_t
         size_t step = cs_utf8_length(bytes + end, length - end);
         CS_ASSERT(step > 0);
         unsigned wide = columns_of(code_point(bytes + end, step));
-        if (bytes[end] == ' ' && end > start && !cs_is_in_duration(bytes, end)) {
+        if (bytes[end] == ' ' && end > start && !cs_is_in_quantity(bytes, end)) {
             blank = end;
             has_blank = true;
         }

@@ -51,8 +51,8 @@ void cs_paper_json(struct cs_text *out, const char *string);
  * for combining ones. */
 unsigned cs_paper_columns(const char *string);
 
-/* Whether a blank of `text`, at this place, stands inside of "2 h 48 min": there no line ends. */
-bool cs_is_in_duration(const char *text, size_t blank);
+/* Whether this blank of `text` is inside "2 h 48 min" or "EUR 900", where no line may end. */
+bool cs_is_in_quantity(const char *text, size_t blank);
 
 /* A heading with an empty line before it. */
 void cs_paper_heading(struct cs_paper *paper, const char *text);

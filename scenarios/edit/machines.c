@@ -79,10 +79,20 @@ static const cJSON *entry_of(const cJSON *object, const char *key, const struct 
     return it;
 }
 
+void cs_edit_interface(struct cs_edit *edit, cJSON *network, const struct cs_slot *slot,
+                       const cJSON *model)
+{
+    static const char *const settings[] = {"AddressMask", "Gateway", "PrimaryDNS", "SecondaryDNS"};
+    cJSON *own = cs_edit_add(edit, network, "Interfaces", "{'Node':$,'Address':$}", slot->name,
+                             slot->address);
+    for (size_t k = 0; k < CS_LEN(settings); k++) {
+        cs_edit_copy(edit, own, settings[k], cs_json_member(model, settings[k]));
+    }
+}
+
 /* A network without a list of interfaces has every node. */
 static void connect_node(struct cs_edit *edit, const char *name, int like)
 {
-    static const char *const settings[] = {"AddressMask", "Gateway", "PrimaryDNS", "SecondaryDNS"};
     for (int i = 0; i < edit->from->n_networks; i++) {
         const struct cs_network *it = &edit->from->networks[i];
         const struct cs_slot near = {.address = it->addresses[like], .network = it->name};
@@ -90,13 +100,11 @@ static void connect_node(struct cs_edit *edit, const char *name, int like)
         if (cs_edit_first(network, "Interfaces") == NULL || !cs_has(it->nodes, like)) {
             continue;
         }
-        const cJSON *model = entry_of(network, "Interfaces", &edit->from->nodes[like]);
-        cJSON *own = cs_edit_add(edit, network, "Interfaces", "{'Node':$,'Address':$}", name,
-                                 near.address == NULL ? NULL
-                                                      : cs_edit_address(edit, &near, CS_NONE));
-        for (size_t k = 0; k < CS_LEN(settings); k++) {
-            cs_edit_copy(edit, own, settings[k], cs_json_member(model, settings[k]));
-        }
+        const struct cs_slot own = {
+            .name = name,
+            .address = near.address == NULL ? NULL : cs_edit_address(edit, &near, CS_NONE)};
+        cs_edit_interface(edit, network, &own,
+                          entry_of(network, "Interfaces", &edit->from->nodes[like]));
     }
 }
 

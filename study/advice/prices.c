@@ -105,7 +105,8 @@ struct cs_quote cs_quote_of(const struct cs_design *design, const struct cs_chan
 {
     const size_t n_stored = (size_t)design->n_costs;
     struct cs_quote quote = {cs_cost_among(given, count, candidate), NULL, 0};
-    if (find_cost(given, count, candidate->id) == NULL &&
+    /* As released, a given "standby" replaces a stored "hot-standby". */
+    if (candidate->remedy != CS_R_HOT_STANDBY && find_cost(given, count, candidate->id) == NULL &&
         find_cost(design->costs, n_stored, candidate->id) != NULL) {
         quote.own = NULL; /* its own price comes before that of the same goods */
     }

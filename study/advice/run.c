@@ -127,11 +127,15 @@ static bool is_near_limit(const struct cs_judgement *judgement)
 
 /* A target counts as fixed only if other replications meet it, too: near a limit, as many as judge
  * the changed design. */
-static void confirm_fixes(const struct advisor *advisor, struct cs_trial *trial)
+static void confirm_fixes(const struct advisor *advisor, struct cs_trial *trial,
+                          const struct cs_judgement *own)
 {
     const struct cs_run_options options = advisor->run->options;
-    uint32_t runs = CS_ADVICE_RUNS;
+    uint32_t runs = is_near_limit(own) ? CS_PROBE_RUNS : CS_ADVICE_RUNS;
     for (uint32_t i = 0; trial->fixes > 0 && !trial->spoils && i < runs; i++) {
+        if (i == options.replication) {
+            continue;
+        }
         struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
         const struct cs_story *story = cs_trial_story(arena, trial->scenario, options, i);
         const struct cs_judgement *judgement = cs_oracle_judge(arena, story->trace);
@@ -157,8 +161,9 @@ static const void *run_trial(void *context, size_t job, struct cs_arena *arena)
     trial->saved = advisor->total - add_up(advisor, story, trial->downtime);
     if (trial->saved > 0) {
         trial->loses_data = loses_data(story);
-        compare_verdicts(advisor->run->judgement, cs_oracle_judge(arena, story->trace), trial);
-        confirm_fixes(advisor, trial);
+        const struct cs_judgement *judgement = cs_oracle_judge(arena, story->trace);
+        compare_verdicts(advisor->run->judgement, judgement, trial);
+        confirm_fixes(advisor, trial, judgement);
     }
     return NULL;
 }

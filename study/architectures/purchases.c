@@ -225,19 +225,31 @@ void cs_way_quote(struct cs_arena *arena, struct cs_built_way *built, const stru
                                    has_own_price ? cs_only(count) : cs_only(way->n_purchases) - 1);
 }
 
+static bool is_physical_recorder(const struct cs_design *design, const struct cs_component *it)
+{
+    const int machine = design->n_nodes + it->computer;
+    return it->type == CS_C_RECORDING_SERVER && it->computer != CS_NONE &&
+           !cs_is_central_machine(design, machine) &&
+           cs_domain_around(design, cs_machine_domain(design, machine), CS_DOMAIN_HOST) == CS_NONE;
+}
+
 static struct equipment all_equipment_of(const struct cs_design *design)
 {
     const struct cs_infrastructure *parts = &design->infrastructure;
     struct equipment it = equipment_of(design, design);
+    int hosts = 0;
+    for (int i = 0; i < parts->n_domains; i++) {
+        hosts += parts->domains[i].type == CS_DOMAIN_HOST;
+        it.of[LINK] |= parts->domains[i].two_routes;
+    }
+    it.of[SERVERS] = hosts > it.of[SERVERS] ? hosts : it.of[SERVERS];
     for (int i = 0; i < design->n_components; i++) {
+        it.of[SERVERS] += is_physical_recorder(design, &design->components[i]);
         it.of[STANDBYS] += design->components[i].type == CS_C_FAILOVER_RECORDING_SERVER;
     }
     it.of[PATH] = (design->storage_networks & (design->storage_networks - 1)) != 0;
     for (int i = 1; i < parts->n_switches; i++) {
         it.of[SWITCHES] += parts->switches[i].network == parts->switches[i - 1].network;
-    }
-    for (int i = 0; i < parts->n_domains; i++) {
-        it.of[LINK] |= parts->domains[i].two_routes;
     }
     return it;
 }
@@ -267,11 +279,9 @@ const struct cs_extra_equipment *cs_extra_equipment_of(struct cs_arena *arena,
         const struct equipment own = all_equipment_of(scenarios[d]->design);
         for (int i = 0; i < ITEMS; i++) {
             common.of[i] = own.of[i] < common.of[i] ? own.of[i] : common.of[i];
-            /* An edition is bought instead of a lower one, not on top of it. */
-            if (i == SQL && own.of[i] != licence_of(first)) {
-                common.of[i] = CS_EDITION_EXPRESS;
-            }
         }
+        /* An edition is bought instead of a lower one, not on top of it. */
+        common.of[SQL] = own.of[SQL] == licence_of(first) ? common.of[SQL] : CS_EDITION_EXPRESS;
     }
     struct cs_extra_equipment *extras = CS_NEW_ARRAY(arena, struct cs_extra_equipment, count);
     bool differ = false;

@@ -97,9 +97,8 @@ struct cs_architectures {
     const struct cs_subject *subjects;
     const struct cs_goal *goals;
     size_t n_goals;
-    bool has_deciding_goal;  /* one that depends on the architecture */
-    bool is_installed;       /* purchases are those beyond the present way, not beyond one server */
-    struct cs_price ceiling; /* of a plan with a budget: the most that a way may cost */
+    bool has_deciding_goal; /* one that depends on the architecture */
+    bool is_installed;      /* purchases are those beyond the present way, not beyond one server */
     const struct cs_way *choice;
     const struct cs_way *unpriced; /* the best that may be chosen once it has its prices; NULL */
     enum cs_choice_reason reason;

@@ -36,20 +36,25 @@ static bool is_bought(const struct cs_way *way, const struct cs_upgrade *purchas
     return is;
 }
 
-/* The budget is for what a way costs beyond the present one. Returns what it leaves for changes. */
+/* The budget limits the cost that is shown: that of a whole way in a comparison, and what it adds
+ * to the present one in an assessment. Returns what it leaves for changes. */
 static int64_t apply_budget(const struct finding *f, struct cs_found_way *it)
 {
-    const struct cs_found_way *present = f->ways->present;
-    const int64_t left = f->ways->own->upgrades->budget.cents + present->base.cents -
-                         it->base.cents;
+    static const struct cs_found_way nothing;
+    const struct cs_upgrades *own = f->ways->own->upgrades;
+    const struct cs_found_way *paid = f->wants_all ? &nothing : f->ways->present;
+    if (!own->has_budget) {
+        return INT64_MAX;
+    }
+    const int64_t left = own->budget.cents + paid->base.cents - it->base.cents;
     struct cs_way *way = &it->built.way;
-    for (size_t i = 0; it->base.unpriced > 0 && i < way->n_purchases; i++) {
+    way->budget = left < 0 ? CS_BUDGET_EXCEEDED : CS_BUDGET_KEPT;
+    for (size_t i = 0; left >= 0 && it->base.unpriced > 0 && i < way->n_purchases; i++) {
         if (way->purchases[i].price.unpriced > 0 &&
-            !is_bought(&present->built.way, &way->purchases[i])) {
+            !is_bought(&paid->built.way, &way->purchases[i])) {
             way->budget = CS_BUDGET_UNKNOWN;
         }
     }
-    way->budget = left < 0 ? CS_BUDGET_EXCEEDED : way->budget;
     return left < 0 ? 0 : left;
 }
 
@@ -64,18 +69,32 @@ static void contend_with(const struct finding *f, struct cs_found_way *it,
     it->cases = cs_design_cases_of(f->arena, f->goals, evaluation->judged.standings, sizing);
 }
 
+/* Whether the change only moves the witness that the way buys, and has no price of its own. */
+static bool is_paid_for(const struct cs_way *way, const struct cs_upgrade *change)
+{
+    const enum cs_remedy_id remedy = cs_remedy_find(change->id);
+    bool is = false;
+    for (size_t i = 0; i < way->n_purchases; i++) {
+        is = is || (cs_remedy_find(way->purchases[i].id) == CS_R_WITNESS &&
+                    cs_prices_compare(&way->purchases[i].price, &change->price) == 0);
+    }
+    return is && (remedy == CS_R_WITNESS_APART || remedy == CS_R_WITNESS_OUTSIDE);
+}
+
 static void set_figures(const struct finding *f, struct cs_found_way *it,
                         const struct cs_combination *changes,
                         const struct cs_evaluation *evaluation)
 {
     struct cs_way *way = &it->built.way;
     struct cs_upgrade *list = CS_NEW_ARRAY(f->arena, struct cs_upgrade, changes->n_upgrades + 1);
+    way->price = it->base;
     for (size_t i = 0; i < changes->n_upgrades; i++) {
         list[i] = *changes->upgrades[i];
+        list[i].price = is_paid_for(way, &list[i]) ? (struct cs_price){0} : list[i].price;
+        way->price = cs_prices_add(f->arena, way->price, list[i].price);
     }
     way->improvements = list;
     way->n_improvements = changes->n_upgrades;
-    way->price = cs_prices_add(f->arena, it->base, changes->price);
     way->estimate = estimate_of(f, way->price);
     way->standings = evaluation->judged.standings;
     contend_with(f, it, evaluation);
@@ -103,7 +122,7 @@ static struct cs_search *begin_search(const struct finding *f, struct cs_found_w
     const bool is_valid = cs_upgrades_find(f->arena, it->built.source, &f->wishes, upgrades,
                                            &diags);
     CS_ASSERT(is_valid);
-    upgrades->budget.cents = upgrades->has_budget ? apply_budget(f, it) : 0;
+    upgrades->budget.cents = apply_budget(f, it);
     return cs_search_new(f->arena, f->ways->own->evaluator, upgrades,
                          it->built.way.type->way == CS_WAY_SINGLE ? conversions(upgrades) : 0);
 }
@@ -169,9 +188,7 @@ static bool has_chance(const struct finding *f, const struct cs_found_way *it,
 /* False when the user interrupted it. */
 static bool search_in(struct finding *f, struct cs_found_way *it)
 {
-    if (f->ways->own->upgrades->has_budget) {
-        (void)apply_budget(f, it);
-    }
+    (void)apply_budget(f, it);
     if (!has_chance(f, it, NULL)) {
         return true;
     }
@@ -193,6 +210,25 @@ static bool search_in(struct finding *f, struct cs_found_way *it)
     return best != NULL;
 }
 
+/* The search in the user's design, with the money that its own parts leave. */
+static struct cs_search *affordable_search(const struct finding *f, struct cs_changes edition,
+                                           const struct cs_confirmed *answer)
+{
+    struct cs_search *own = f->ways->own;
+    if (!f->wants_all || !own->upgrades->has_budget) {
+        return own;
+    }
+    struct cs_found_way bare = *f->ways->present;
+    cs_way_change(f->arena, &bare.built, edition);
+    cs_way_quote(f->arena, &bare.built, own->design, own->design, &f->wishes);
+    bare.base = bare.built.way.price;
+    struct cs_upgrades *upgrades = CS_COPY_ARRAY(f->arena, own->upgrades, 1);
+    upgrades->budget.cents = apply_budget(f, &bare);
+    return answer->combination->price.cents <= upgrades->budget.cents
+               ? own
+               : cs_search_new(f->arena, own->evaluator, upgrades, 0);
+}
+
 /* The present way is the answer of the user's own design, with the least edition that it needs. A
  * comparison simulates that edition, too. It searches again if the answer is another way, or needs
  * a higher edition. False when the user interrupted it. */
@@ -201,9 +237,14 @@ static bool finish_present(struct finding *f, const struct cs_confirmed *answer)
     const struct cs_search *own = f->ways->own;
     const struct cs_source *source = own->upgrades->source;
     struct cs_found_way *it = f->ways->present;
+    const struct cs_changes least = cs_least_edition(f->arena, source, CS_NO_CHANGES, own->design);
+    it->search = affordable_search(f, least, answer);
+    answer = it->search == own ? answer : cs_search_best(it->search);
+    if (answer == NULL) {
+        return false;
+    }
     const struct cs_changes edition = cs_least_edition(f->arena, source, answer->changes,
                                                        own->design);
-    const struct cs_changes least = cs_least_edition(f->arena, source, CS_NO_CHANGES, own->design);
     const bool searches = f->wants_all && (edition.count != least.count ||
                                            cs_way_of(answer->evaluation->scenario->design) !=
                                                it->built.way.type->way);
@@ -222,7 +263,7 @@ static bool finish_present(struct finding *f, const struct cs_confirmed *answer)
         evaluation = cs_evaluate(f->arena, own->evaluator, source, changes, effort, &own->workers);
     }
     if (evaluation != NULL) {
-        it->search = f->ways->own;
+        (void)apply_budget(f, it);
         it->set = answer->set;
         set_figures(f, it, answer->combination, evaluation);
     }
@@ -282,6 +323,7 @@ static void list_ways(const struct finding *f)
     }
     const struct cs_confirmed *original = cs_confirmed_of(ways->own, 0);
     ways->designed = *ways->present;
+    (void)apply_budget(f, &ways->designed);
     set_figures(f, &ways->designed, original->combination, original->evaluation);
 }
 
@@ -301,9 +343,8 @@ static struct cs_found_way *cheapest_left(const struct finding *f, const bool *i
 }
 
 /* The present architecture without the plan's optional parts takes the place of the present way if
- * it meets more, or as much for less, or if those parts are forbidden. False when the user
- * interrupted it.
- */
+ * it meets more, or as much for less, or if those parts are forbidden or exceed the budget. False
+ * when the user interrupted it. */
 static bool try_lean(struct finding *f)
 {
     struct cs_found_way *present = f->ways->present;
@@ -321,8 +362,10 @@ static bool try_lean(struct finding *f)
     if (lean.evaluation == NULL) {
         return true;
     }
-    const int gain = cs_score_of(f->goals, way->standings).faults -
-                     cs_score_of(f->goals, lean.built.way.standings).faults;
+    const int gain = way->budget != lean.built.way.budget
+                         ? (int)way->budget - (int)lean.built.way.budget
+                         : cs_score_of(f->goals, way->standings).faults -
+                               cs_score_of(f->goals, lean.built.way.standings).faults;
     if (way->is_forbidden || gain > 0 ||
         (gain == 0 && cs_prices_compare(&lean.built.way.estimate, &way->estimate) < 0)) {
         const char *note =
@@ -331,7 +374,6 @@ static bool try_lean(struct finding *f)
                                    ? note
                                    : cs_arena_printf(f->arena, "%s %s", note, lean.built.way.notes);
         lean.built.way.is_present = f->wants_all;
-        lean.base = present->base; /* the budget is on top of that */
         *(f->wants_all ? present : &f->ways->found[f->ways->count++]) = lean;
     }
     return true;
@@ -388,19 +430,27 @@ static bool share_settings(const struct finding *f, struct cs_found_way *it)
     return equal != NULL;
 }
 
-/* A comparison chooses a plan with a forbidden part only if nothing else is left. */
+/* The cheapest way is chosen if none is known to fit the budget, and a plan with a forbidden part
+ * only if nothing else is left. */
 static void choose(const struct finding *f)
 {
     struct cs_contender contenders[CS_CONTENDERS];
     size_t count = 0;
+    struct cs_found_way *cheapest = NULL;
     for (struct cs_found_way *it = f->ways->found; it < f->ways->found + f->ways->count; it++) {
-        if (it->evaluation != NULL && it->built.way.budget == CS_BUDGET_KEPT &&
-            !(f->wants_all && it->built.way.is_forbidden)) {
+        if (it->evaluation == NULL || (f->wants_all && it->built.way.is_forbidden)) {
+            continue;
+        }
+        if (cheapest == NULL ||
+            cs_prices_compare(&it->built.way.estimate, &cheapest->built.way.estimate) < 0) {
+            cheapest = it;
+        }
+        if (it->built.way.budget == CS_BUDGET_KEPT) {
             contenders[count++] = (struct cs_contender){&it->built.way, it->cases, it->service};
         }
     }
     if (count == 0) {
-        struct cs_found_way *it = f->ways->present;
+        struct cs_found_way *it = cheapest != NULL ? cheapest : f->ways->present;
         contenders[count++] = (struct cs_contender){&it->built.way, it->cases, it->service};
     }
     struct cs_architectures *result = f->ways->result;
@@ -419,9 +469,6 @@ static void choose(const struct finding *f)
             result->unpriced = way;
             fewest = faults;
         }
-    }
-    if (result->budget != NULL && !result->is_installed) {
-        result->ceiling = cs_prices_add(f->arena, f->ways->present->base, *result->budget);
     }
 }
 

@@ -144,8 +144,9 @@ static const struct cs_combination *combination_of(const struct cs_ends *ends, s
             if (stand_alike(&it->standings[g], &other->combination->standings[g])) {
                 standings[g] = known[i]->standings[g];
                 /* The screening doesn't count in how many runs a failure misses a limit. */
+                const size_t s = goals->list[g].subject;
                 found += standings[g].all.n_missed_by == 0 ||
-                         compare(search, other, stage.screened)[goals->list[g].subject];
+                         cs_is_same_downtime(&other->causes[s], &stage.screened->causes[s]);
                 break;
             }
         }

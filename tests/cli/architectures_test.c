@@ -130,16 +130,29 @@ Test(architectures, a_rate_of_other_computers_spares_the_servers_of_a_virtual_dr
         0, "[true]");
 }
 
-Test(architectures, the_migration_has_a_price_and_a_budget_its_ceiling)
+Test(architectures, the_migration_has_a_price)
 {
     expect(SERVER COMPARE TWO_WAYS
            "--set Assessment.Owned=true --price architecture=5000 --price "
            "node=9000 --price failover-licence=700 --target 'Log in=99%' " TIMES ".price]'",
            0, "\"14,700\"");
-    expect("rm d.json; @ init design d.json --template failover-pair >o; " COMPARE TWO_WAYS
-           "--price node=9000 --price failover-licence=700 --budget 100 --width 900",
-           0,
-           "budget of 100 is for changes to the draft, so an architecture may cost 9,800 in all");
+}
+
+#define PRICED_PAIR                                                                                \
+    COMPARE TWO_WAYS "--price node=9000 --price failover-licence=700 --price standby=5000 "
+
+Test(architectures, a_budget_also_pays_for_the_parts_of_a_plan)
+{
+    expect(
+        "@ init design d.json --template failover-pair --target Recording=99.99% >o; " PRICED_PAIR
+        "--budget 100 --width 900",
+        0, "9,700 (over budget)");
+    expect(PRICED_PAIR "--budget 12000 " TIMES ".cents <= 1200000] | all'", 0, "true");
+    expect(PRICED_PAIR "--budget 100 --set Assessment.Owned=true " TIMES ".overBudget] | any'", 0,
+           "false");
+    expect("@ init design d.json --force --template failover-pair --cameras 900 >o; " PRICED_PAIR
+           "--budget 100 --price sql-licence=4000 --width 900",
+           0, "none is known to cost at most 100");
 }
 
 Test(architectures, a_budget_rules_out_a_way_and_a_missing_price_does_not_hide_one)

@@ -74,7 +74,57 @@ Test(costs_shown, no_purchase_is_promised_to_meet_a_target_that_some_runs_miss)
 
 Test(costs_shown, rivals_are_also_shown_with_the_free_setting_of_the_choice)
 {
-    expect("@ init design d.json --template xprotect --target 'Log in=99.95%' >o; @ compare d.json "
-           "--architectures --years 1000 --report r.md >o; grep '^| With its optional' r.md",
-           0, "(met in");
+    expect(
+        "@ init design d.json --template xprotect --target 'Log in=99.95%' >o; @ compare d.json "
+        "--architectures --years 1000 --report r.md >o; grep '^| Log in, with the optional' r.md",
+        0, "(met in");
+}
+
+Test(costs_shown, hosts_and_recording_servers_are_equipment)
+{
+    expect("@ init design a.json --template xprotect --hosts 2 >o; @ init design b.json --template "
+           "xprotect --hosts 3 --recording-servers 2 >o; @ compare a.json b.json --years 20 --set "
+           "Costs.node=7000",
+           0, "14,000");
+}
+
+#define EASY_TARGET "@ init design a.json --template xprotect --target 'Log in=99%' >o; "
+
+Test(costs_shown, a_free_change_is_not_dearer)
+{
+    expect(EASY_TARGET "@ compare a.json --set Costs.Repair=0 --with "
+                       "Failures.StorageFailure.Repair=1m --years 500",
+           0, "Choose design B");
+}
+
+Test(costs_shown, amounts_in_two_currencies_are_not_compared)
+{
+    expect(
+        EASY_TARGET
+        "jq '.Costs = {\"shared-storage\": \"EUR 9000\", \"heartbeat-network\": \"EUR 400\"}' "
+        "a.json >c.json; @ init design --template failover-pair --target 'Log in=99%' | jq '.Costs "
+        "= {\"failover-licence\": \"DKK 30000\"}' >b.json; @ compare c.json b.json --years 500",
+        0, "Choose design B");
+}
+
+Test(costs_shown, an_amount_stays_on_the_line_of_its_currency)
+{
+    expect(PORT "for w in $(seq 60 90); do @ check d.json --width $w; done >o; grep -q 'EUR 800' o "
+                "&& ! grep 'EUR$' o",
+           0, "");
+}
+
+Test(costs_shown, a_target_that_more_money_meets_is_out_of_reach_for_the_budget)
+{
+    expect("@ init design d.json --template xprotect --target 'Log in=99.97%' >o; @ assess d.json "
+           "--years 200 --budget 100 --price controller=5000 --price mirror=19000 --price "
+           "node=8000 --price shared-storage=14000 --price failover-licence=5000 --width 900",
+           1, "out of reach for 100 in this architecture");
+}
+
+Test(costs_shown, a_planned_witness_that_moves_is_bought_once)
+{
+    expect(PORT "@ compare d.json --architectures --years 20 --json | jq -c '.architectures.ways[] "
+                "| select(.id == \"availability-group\") | [.improvements[].id, .cents]'",
+           0, "[\"witness-place\",780000]");
 }

@@ -118,7 +118,7 @@ Test(first_reading, the_document_of_a_sweep_names_the_value_of_each_repair_time)
 {
     expect(TWO_RECORDERS "@ sweep d.json --vary Failures.ServerHardware.Repair=4h,72h --years 20 "
                          "--report r.md >o; grep -o 'hardware failure ([^|]*)' r.md",
-           0, "72h)");
+           0, "72 h)");
 }
 
 #define ROOMS_WITH_REPLICAS                                                                        \

@@ -368,7 +368,7 @@ Test(misreading, a_table_of_architectures_has_the_chance_of_a_met_target)
 {
     expect(INIT "--target 'Log in=99.95%' >o; @ compare d.json --architectures --years 100 "
                 "--report r.md >o; "
-                "grep -c '(met)' r.md; grep -c '^| Log in.*(met in . of 10 cases)' r.md",
+                "grep -c '(met)' r.md; grep -c '^| Log in (.*(met in . of 10 cases)' r.md",
            "0\n1\n");
 }
 

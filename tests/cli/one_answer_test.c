@@ -205,3 +205,31 @@ Test(one_answer, a_step_is_credited_with_its_own_gain)
            "select(.type == \"software\").missesPerYear] | .[1] < 0.9 * .[0]'",
            0, "true\n");
 }
+
+Test(one_answer, rebuilt_nodes_keep_their_dns_servers)
+{
+    expect("@ init design d.json --template xprotect --nodes A,B,C --target 'Log in=99%' >o; @ "
+           "compare d.json --architectures --years 20 --save-designs w >o; jq -c "
+           "'[.Networks[0].Interfaces[] | has(\"PrimaryDNS\")]' w/cluster.json",
+           0, "[true,true]");
+}
+
+Test(one_answer, an_unknown_fault_of_a_known_part_gets_a_suggestion)
+{
+    expect("@ init design d.json --template xprotect --sites 2 >o; @ run d.json --fault 'SitePower "
+           "Site A' 2>&1",
+           2, "Did you mean \"FailDomain Site A\"?");
+}
+
+Test(one_answer, a_variant_does_not_repeat_an_error_of_the_design)
+{
+    expect("@ init design d.json >o; @ compare d.json --set Nonsense=1 --with OperatorReaction=1m "
+           "2>&1 | grep -c Nonsense",
+           0, "1\n");
+}
+
+Test(one_answer, the_first_screen_of_a_campaign_has_the_lost_data)
+{
+    expect("@ init design d.json --template failover-pair >o; @ campaign d.json --years 500", 0,
+           "Data loss by restores and split brain: on average");
+}

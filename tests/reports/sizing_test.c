@@ -532,7 +532,7 @@ Test(sizing, values_of_a_sweep_stand_to_scale)
         bool is_log;
     } rows[] = {{{"10", "20", "30", "50"}, 0.25, false},
                 {{"1", "10", "100", "1000"}, 1.0 / 3, true},
-                {{"1m", "10m", "100m", "1000m"}, 1.0 / 3, true},
+                {{"1ms", "10ms", "100ms", "1000ms"}, 1.0 / 3, true},
                 {{"-1", "2", "3", "100"}, 3.0 / 101, false},
                 {{"disk", "share", "cloud", "none"}, 1.0 / 3, false}};
     for (size_t i = 0; i < CS_LEN(rows); i++) {

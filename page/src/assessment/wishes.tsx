@@ -108,8 +108,8 @@ function Upgrades({ upgrades, parts, forbidden, allow, ...view }: Props) {
         <fieldset class="upgrades">
             <legend>Allowed changes and their prices</legend>
             <p>
-                Enter prices in one currency, such as EUR 6,000. With a budget, the result is the
-                best design for that money.
+                Enter prices in one currency, such as EUR 6,000. A budget limits the cost that the
+                result shows.
             </p>
             <div class="row budget">
                 <span>Budget</span>

@@ -137,7 +137,9 @@ static void tell_reserves(struct cs_document *document, const struct cs_architec
     if (!has_any) {
         return;
     }
-    cs_tell_cell(document, cs_doc_fixed(document, CS_T_WAYS_WITH_OPTIONAL));
+    cs_tell_cell(document,
+                 CS_SAID(document, CS_T_WAYS_WITH_OPTIONAL,
+                         {"name", cs_service_label(document, all->choice->service->subject)}));
     for (size_t i = 0; (way = cs_way_shown(all, i)) != NULL; i++) {
         cs_tell_cell(
             document,

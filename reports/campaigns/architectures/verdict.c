@@ -49,6 +49,9 @@ const char *cs_say_way_headline(const struct cs_document *words, const struct cs
 static enum cs_fixed_text ground_of(const struct cs_architectures *all)
 {
     bool is_tie = all->reason == CS_CHOICE_TIE;
+    if (all->choice->budget != CS_BUDGET_KEPT) {
+        return CS_T_WAYS_NONE_IN_BUDGET;
+    }
     if (all->n_ways == 1) {
         return CS_T_WAYS_ALONE;
     }
@@ -130,6 +133,7 @@ const char *cs_say_way_reason(const struct cs_document *words, const struct cs_a
     const char *text = CS_SAID(words, ground_of(all),
                                {"count", cs_doc_number(words, all->n_equals)},
                                {"list", unpriced == NULL ? "" : unpriced},
+                               {"budget", all->budget == NULL ? "" : all->budget->text},
                                {"targets", cs_say_so_many_targets(words, met, all->n_goals)});
     text = cs_join(words, text, " ",
                    all->wins_as_documented ? cs_doc_fixed(words, CS_T_WAYS_AS_DOCUMENTED) : NULL);
@@ -138,11 +142,6 @@ const char *cs_say_way_reason(const struct cs_document *words, const struct cs_a
         text = cs_join(words, text, " ",
                        CS_SAID(words, CS_T_WAYS_LACKS_PRICE, {"name", name},
                                {"list", add_unpriced(words, NULL, all->unpriced)}));
-    }
-    if (all->ceiling.cents > 0 && all->ceiling.cents > all->budget->cents) {
-        text = cs_join(words, text, " ",
-                       CS_SAID(words, CS_T_WAYS_CEILING, {"budget", all->budget->text},
-                               {"price", all->ceiling.text}));
     }
     return text;
 }

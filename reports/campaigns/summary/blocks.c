@@ -87,7 +87,8 @@ static void tell_steps(struct cs_document *document, const struct cs_sweep_summa
     size_t values = summary->sweep->paths[1] == NULL ? 1 : 2;
     struct cs_column columns[4 + CS_MOST_SWEEP_OTHERS] = {{NULL, CS_ALIGN_START, 0}};
     for (size_t i = 0; i < values; i++) {
-        columns[i] = (struct cs_column){cs_sweep_title(summary->sweep, i), CS_ALIGN_START, 1};
+        columns[i] = (struct cs_column){cs_sweep_title(document, summary->sweep, i), CS_ALIGN_START,
+                                        1};
     }
     columns[values] = (struct cs_column){cs_doc_fixed(document, CS_T_DOWNTIME_PER_YEAR),
                                          CS_ALIGN_END, 0};

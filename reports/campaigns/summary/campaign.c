@@ -97,6 +97,18 @@ static const char *say_planned(const struct cs_document *words, const struct cs_
     return list == NULL ? NULL : CS_SAID(words, CS_T_FRONT_PLANNED_PART, {"names", list});
 }
 
+static const char *say_loss(const struct cs_document *words, const struct cs_sizing *sizing)
+{
+    for (size_t i = 0; i < sizing->n_rates; i++) {
+        const struct cs_sizing_rate *it = &sizing->rates[i];
+        if (it->form == CS_RATE_TIME && it->value.value > 0) {
+            return CS_SAID(words, CS_T_FRONT_MEAN_LOSS, {"title", it->title},
+                           {"span", cs_say_roughly(words->arena, it->value.value)});
+        }
+    }
+    return NULL;
+}
+
 const struct cs_campaign_summary *cs_summarize_campaign(const struct cs_document *words,
                                                         const struct cs_sizing *sizing)
 {
@@ -110,7 +122,7 @@ const struct cs_campaign_summary *cs_summarize_campaign(const struct cs_document
     const struct cs_sizing *const designs[2] = {sizing, sizing};
     const struct cs_sizing_service *const services[2] = {summary->service, summary->service};
     struct cs_document draft = cs_draft(words);
-    summary->cameras = say_cameras(words, sizing);
+    summary->harms = cs_join(words, say_loss(words, sizing), " ", say_cameras(words, sizing));
     summary->statistics = say_statistics(words, sizing, summary->service);
     summary->unit = cs_say_unit(words, &sizing, 1);
     summary->services = cs_campaign_services(words, sizing, summary->service);

@@ -62,7 +62,7 @@ static void tell_services(struct cs_document *document, const struct cs_campaign
                                               : cs_doc_fixed(document, CS_T_FRONT_SERVICES),
                        summary->unit);
     tell_downtimes(document, &summary->services, summary->has_availability_target);
-    cs_tell_optional(document, CS_INK_PLAIN, summary->cameras);
+    cs_tell_optional(document, CS_INK_PLAIN, summary->harms);
     cs_tell_optional(document, CS_INK_FAINT, summary->planned);
     cs_tell_target_rows(document, &summary->limits, NULL);
 }

@@ -1,4 +1,6 @@
 /* The verdict on a comparison, and which design to choose. */
+#include <string.h>
+
 #include "reports/campaigns/summary/ranges.h"
 #include "reports/campaigns/verdicts.h"
 #include "study/architectures/result.h"
@@ -199,15 +201,33 @@ static const char *say_effect(const struct cs_document *words, const struct cs_p
                    {"high", said.high}, {"level", cs_say_level(words, pair->designs[0])});
 }
 
+/* Amounts in two currencies can't be compared. NULL is no cost. */
+static bool have_one_currency(const char *one, const char *other)
+{
+    static const char figures[] = "0123456789,. ";
+    while (one != NULL && other != NULL) {
+        one += strspn(one, figures);
+        other += strspn(other, figures);
+        if (*one != *other || *one == '\0') {
+            return *one == *other;
+        }
+        one++;
+        other++;
+    }
+    return true;
+}
+
 /* Whatever the missing prices are. */
 static bool costs_less(const struct cs_sizing_comparison *comparison, size_t one, size_t other)
 {
     if (comparison->extras == NULL) {
-        return one == 0 && comparison->prices != NULL && comparison->prices[other] != NULL;
+        const char *added = comparison->prices == NULL ? NULL : comparison->prices[other];
+        return one == 0 && added != NULL && strpbrk(added, "123456789") != NULL;
     }
     const struct cs_price *own = &comparison->extras[one].price;
     const struct cs_price *rival = &comparison->extras[other].price;
-    return own->unpriced == 0 && own->cents < rival->cents + rival->unpriced;
+    return own->unpriced == 0 && own->cents < rival->cents + rival->unpriced &&
+           have_one_currency(own->text, rival->text);
 }
 
 /* The cheapest design that has the targets of `choice` and none below `standing`; else `choice`. */

@@ -178,7 +178,7 @@ void cs_campaign_screen_json(struct cs_text *out, const struct cs_sizing *sizing
     const struct cs_campaign_summary *summary = cs_summarize_campaign(
         words, cs_sizing_about(words->arena, sizing, NULL));
     begin_screen(out, summary->verdict.headline,
-                 cs_join(words, summary->verdict.sentence, " ", summary->cameras));
+                 cs_join(words, summary->verdict.sentence, " ", summary->harms));
     if (summary->service != NULL) {
         put_service(out, words, summary);
         put_text(out, "targets", summary->score);

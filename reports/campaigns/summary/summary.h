@@ -92,7 +92,7 @@ struct cs_campaign_summary {
     struct cs_sizing_verdict verdict;
     /* What the verdict is about. NULL: nothing is known, and there is only the verdict. */
     const struct cs_sizing_service *service;
-    const char *cameras;    /* the downtime of the average camera; NULL */
+    const char *harms;      /* lost data, and the downtime of the average camera; NULL */
     const char *statistics; /* confidence interval, planned maintenance */
     size_t n_targets;
     size_t n_missed; /* not only by overlapping failures */

@@ -8,7 +8,7 @@
 #define LEAST    70.0  /* what a column has at least, if it needs it: some words on a line */
 #define SHORT    96.0  /* texts of this width are broken only where they must be */
 #define MOST     0.7   /* of the room, for what is not broken */
-#define LONGEST  120.0 /* a word that is wider is broken: no other column pays for it */
+#define LONGEST  150.0 /* a word that is wider is broken: no other column pays for it */
 #define FIRST    32.0  /* what one column gives another, at first */
 #define LAST     4.0   /* and at last */
 #define BREAKING 1.04  /* lines are not filled to their end */

@@ -200,7 +200,7 @@ static int draw_rows(const struct timeline *timeline, int *y)
                                       ? NULL
                                       : cs_phases_find(timeline->story, summary->services.lead,
                                                        summary->outage);
-    bool repeats_bar = all == NULL || (summary->outage->lasts && all->count == 1);
+    bool repeats_bar = all == NULL || all->count == 1;
     *y = repeats_bar ? top
                      : cs_brief_phases_draw(&timeline->brief, timeline->story, &timeline->axis, all,
                                             top, &phases);

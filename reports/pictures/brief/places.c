@@ -414,6 +414,9 @@ static void name_box(const struct finder *finder, struct entry *entry)
     if (entry->has_operators) {
         item->what = entry->count > 2 ? item->what : item->name;
         item->name = text_of(finder, CS_T_DIAGRAM_CONTROL_ROOM);
+    } else if (item->sort == CS_BRIEF_SWITCHES && entry->count == 1 &&
+               strstr(item->name, item->what) != NULL) {
+        item->what = NULL;
     } else if (finder->is_narrow && entry->count > 2 && item->sort == CS_BRIEF_SWITCHES) {
         item->name = item->what;
         item->what = NULL;

@@ -112,12 +112,12 @@ Test(check_report, begins_with_a_verdict_and_the_three_largest_risks)
 
 Test(check_report, findings_are_numbered_by_impact_and_their_rows_match_the_counts)
 {
-    expect(
-        "@ check " GUIDE " --report x.md --json | jq -c '[.warnings, .advice, "
-        "([.findings[].impact] | . == (sort | reverse)), "
-        "[.findings[].number] == [range(1; 17)]]'; "
-        "grep -c '^| [0-9]* |.*| Warning[.]' x.md; grep -c '^| [0-9]* |.*Recommendation[.]' x.md",
-        0, "[5,11,true,true]\n5\n11\n", "");
+    expect("@ check " GUIDE " --report x.md --json | jq -c '[.warnings, .advice, "
+           "([.findings[].impact] | . == (sort | reverse)), "
+           "[.findings[].number] == [range(1; 17)]]'; "
+           "for word in Warning Recommendation; do grep \"^| [0-9-]* |.*| $word[.]\" x.md | "
+           "awk '{ n += split($2, r, \"-\") > 1 ? r[2] - r[1] + 1 : 1 } END { print n }'; done",
+           0, "[5,11,true,true]\n5\n11\n", "");
 }
 
 Test(check_report, many_findings_of_a_check_share_a_row_that_has_their_numbers)

@@ -63,8 +63,9 @@ const downtimeOf = (comparison, way) => /** @type {Json[]} */ (comparison.design
 /**
  * The comparison for each draft, without the sample's flaw and risky part.
  * @param {Sample} sample
+ * @param {number} budget in euros; 0: none
  */
-function comparisonsOf({ options, targets, design }) {
+function comparisonsOf({ options, targets, design }, budget) {
     const { program } = design;
     const installation = Object.fromEntries(
         Object.entries(options).filter(([name]) => !OF_DRAFT.includes(name)));
@@ -75,13 +76,15 @@ function comparisonsOf({ options, targets, design }) {
             ['init', 'design', ...initArguments({ ...installation, ...own }, targets)]);
         program.write(`draft-${name}.json`, { ...JSON.parse(text), Costs });
         return new Design(program, `draft-${name}`)
-            .ask('compare', '--architectures', '--years', `${YEARS}`, '--jobs', '1');
+            .ask('compare', '--architectures', '--years', `${YEARS}`, '--jobs', '1',
+                ...(budget ? ['--budget', `EUR ${budget}`] : []));
     });
 }
 
 /** @type {Check} */
 function everyDraftHasTheSameWays(sample, expect) {
-    const [first, ...others] = isXProtect(sample.options) ? comparisonsOf(sample) : [];
+    const budget = sample.random.inTurn([0, 30000]);
+    const [first, ...others] = isXProtect(sample.options) ? comparisonsOf(sample, budget) : [];
     for (const other of others) {
         const [one, two] = [first.architectures, other.architectures];
         const [these, those] = [verdictsOf(one.ways), verdictsOf(two.ways)];
@@ -95,6 +98,8 @@ function everyDraftHasTheSameWays(sample, expect) {
             const same = two.ways.find((/** @type {Json} */ { id }) => id === way.id);
             expect(factsOf(way) === factsOf(same),
                 `${way.id} has ${factsOf(way)} or ${factsOf(same)}`, first, other);
+            expect(same.overBudget === (budget > 0 && same.cents > budget * 100),
+                `${way.id} costs ${same.price}, with a budget of ${budget}`, other);
             const [a, b] = [downtimeOf(first, way), downtimeOf(other, same)];
             expect(agree(a, b), `${way.id} has ${range(a)} or ${range(b)}`, first, other);
         }
