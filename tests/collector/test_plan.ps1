@@ -98,6 +98,10 @@ function New-Part([hashtable]$Defaults, $Given) {
     [pscustomobject]$part
 }
 function Build-Cluster($Design) {
+    # SQL Server names the role of an availability group after the group.
+    foreach ($role in $Design.Groups) {
+        $role.Resources.Where({ $_.ResourceType -eq 'SQL Server Availability Group' }).ForEach({ $role.Name = $_.Name })
+    }
     $group = @{ State = 'Online'; Priority = 2000; FailoverThreshold = 4294967295; FailoverPeriod = 6 }
     $resource = @{ State = 'Online'; RestartAction = 2; RestartThreshold = 1; RestartPeriod = 900000 }
     $witness = @{ NodeAndDiskMajority = 'Physical Disk'; NodeAndFileShareMajority = 'File Share Witness'
