@@ -400,6 +400,23 @@ static void recount(struct cs_world *w, cs_nodes set, const char *why)
     }
 }
 
+/* Whether members that reach each other have a majority without the witness. */
+static bool can_agree(const struct cs_world *w, cs_nodes set)
+{
+    CS_EACH_NODE(n, set)
+    {
+        cs_nodes reached = 0;
+        CS_EACH_NODE(other, set)
+        {
+            reached |= cs_member_runs(w, other) && cs_nodes_talk(w, n, other) ? cs_one(other) : 0;
+        }
+        if (reached != 0 && cs_have_quorum(w, reached, false)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void cs_witness_changed(struct cs_world *w)
 {
     cs_nodes set = w->g->authority;
@@ -411,7 +428,11 @@ void cs_witness_changed(struct cs_world *w)
         cs_lose_quorum(w, set, "quorum");
         return;
     }
-    recount(w, set, "witness");
+    if (cs_witness_is_believed_in(w) || can_agree(w, set)) {
+        recount(w, set, "witness");
+    } else { /* nodes went with it, and are not missed yet: a minority changes no votes (3.2.b) */
+        w->g->witness_usable = false;
+    }
 }
 
 void cs_votes_changed(struct cs_world *w)

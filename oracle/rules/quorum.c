@@ -2,7 +2,6 @@
  */
 #include "oracle/rules/rule.h"
 
-
 /* ---- quorum lost ---- */
 
 static bool some_forced(const struct cs_observed *world)
@@ -34,8 +33,10 @@ static void see_o28(struct cs_case *of, const struct cs_record *record)
         int node = cs_told_first(n);
         if (world->nodes[node].service == CS_OWS_RUNNING &&
             world->nodes[node].host == CS_OWS_RUNNING) {
-            cs_duty_open(of, (struct cs_duty){.who = node, .since = record->t_us,
-                .seq = record->seq, .due = record->t_us + 10 * CS_SECOND});
+            cs_duty_open(of, (struct cs_duty){.who = node,
+                                              .since = record->t_us,
+                                              .seq = record->seq,
+                                              .due = record->t_us + 10 * CS_SECOND});
         }
     }
 }
@@ -79,8 +80,10 @@ static void see_o29(struct cs_case *of, const struct cs_record *record)
     if (record->kind == CS_KIND_VIEW || regained) {
         cs_duty_drop(of, cs_duty_find(of, 0, 0));
     } else if (world->to == CS_OWS_LOST && cs_told_quorate(world) == 0) {
-        cs_duty_open(of, (struct cs_duty){.since = record->t_us, .seq = record->seq,
-            .fragile = true, .due = record->t_us + CS_MINUTE});
+        cs_duty_open(of, (struct cs_duty){.since = record->t_us,
+                                          .seq = record->seq,
+                                          .fragile = true,
+                                          .due = record->t_us + CS_MINUTE});
     }
 }
 
@@ -268,8 +271,11 @@ static void see_o32(struct cs_case *of, const struct cs_record *record)
         const struct cs_ow_view *view = &world->views[i];
         if (view->standing == CS_OWS_FORCED && (returns || i == who) &&
             has_most_votes(world, view->members)) {
-            cs_duty_open(of, (struct cs_duty){.who = i, .since = record->t_us, .seq = record->seq,
-                                              .fragile = true, .due = record->t_us + CS_MINUTE});
+            cs_duty_open(of, (struct cs_duty){.who = i,
+                                              .since = record->t_us,
+                                              .seq = record->seq,
+                                              .fragile = true,
+                                              .due = record->t_us + CS_MINUTE});
         }
     }
 }
@@ -440,6 +446,40 @@ static void settle_tie(struct cs_case *of)
     }
 }
 
+/* The nodes with a vote before this instant, and the record in which a lost witness loses its own.
+ */
+struct electorate {
+    uint64_t voters, seq;
+};
+
+static void see_witness_dropped(struct cs_case *of, const struct cs_record *record)
+{
+    struct electorate *before = of->memory;
+    if (of->world->subject.type == CS_OW_RESOURCE && cs_same_text(record->to, "0") &&
+        cs_same_text(record->what, "witness")) {
+        before->seq = record->seq;
+    }
+}
+
+static void settle_witness_dropped(struct cs_case *of)
+{
+    const struct cs_observed *world = of->world;
+    struct electorate *before = of->memory;
+    const int total = cs_told_count(before->voters) + 1;
+    const int left = cs_told_count(before->voters & cs_told_live(world));
+    if (before->seq != 0 && 2 * left > total) {
+        cs_case_kept(of, before->seq);
+    } else if (before->seq != 0 && !cs_told_witness_works(world)) {
+        cs_case_broken(of, before->seq, world->now,
+                       "the witness loses its vote at %s although only %d of %d votes are left",
+                       cs_case_clock(of, world->now), left, total);
+    }
+    *before = (struct electorate){0};
+    for (int i = 0; i < world->counts[CS_OW_NODE]; i++) {
+        before->voters |= world->nodes[i].vote == 1 ? cs_ow_bit(i) : 0;
+    }
+}
+
 const struct cs_rule_code cs_rules_quorum[] = {
     {{"WSFC-O28",
       "Nodes that lose quorum log event 1177 and stop the Cluster service and its resources",
@@ -520,6 +560,13 @@ const struct cs_rule_code cs_rules_quorum[] = {
      .memory = sizeof(struct voted),
      .see = see_votes,
      .settle = settle_floor},
+    {{"WSFC-Q7", "Dynamic quorum does not help if nodes and witness with a majority fail together",
+      "facts 3.2.b, Q7, UQ, WSD:manage-cluster-quorum", "a witness that is lost loses its vote",
+      "the nodes that still run had a majority of the votes", "they had a minority"},
+     .kinds = CS_SEES(VOTE),
+     .memory = sizeof(struct electorate),
+     .see = see_witness_dropped,
+     .settle = settle_witness_dropped},
     {{"WSFC-3.2.d", "Without a witness, dynamic quorum keeps the number of votes odd",
       "facts 3.2.d, UQ, WMI:mscluster-cluster",
       "votes or members change, 2012 R2 or later, the witness has no vote",

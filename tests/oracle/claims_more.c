@@ -1,33 +1,40 @@
 /* tests/oracle/claims_more.c: networks, membership, votes, quorum. */
 #include "tests/oracle/claims.h"
 
-#define TWO {2, true, "2019", NULL}
-#define BARE {2, false, "2019", NULL}
+#define TWO                                                                                        \
+    {                                                                                              \
+        2, true, "2019", NULL                                                                      \
+    }
+#define BARE                                                                                       \
+    {                                                                                              \
+        2, false, "2019", NULL                                                                     \
+    }
 #define ROUTE_PRIVATE "route/N1 - Private | N2 - Private"
-#define ROUTE_PUBLIC "route/N1 - Public | N2 - Public"
-#define OFF(t, n) \
-    t " fault host/" n "~~~~PowerLoss\n" t " state host/" n "~~Running~Off~x\n" \
-    t " state service/" n "~~Running~Stopped~x\n"
+#define ROUTE_PUBLIC  "route/N1 - Public | N2 - Public"
+#define OFF(t, n)                                                                                  \
+    t " fault host/" n "~~~~PowerLoss\n" t " state host/" n "~~Running~Off~x\n" t                  \
+      " state service/" n "~~Running~Stopped~x\n"
 #define SERVICE_STOPS(t, n) t " state service/" n "~~Running~Stopped~x\n"
-#define LOG(t, n, id) t " event node/" n "~node/" n "~~~x~" id "\n"
-#define CRASH_OF_ONE \
-    OFF("10", "N1") "30 view view/2~~N1, N2~N2~regroup~2\n30 state node/N1~~Up~Down~x\n" \
-    "30 quorum view/2~N2~quorum~pending~of 3, 2 needed~1\n" \
-    "36 quorum view/2~N2~pending~quorum~of 3, 2 needed~2\n" \
-    "36 owner group/Role~~node/N1~node/N2~NodeDown~0\n" \
-    "36 owner group/Data~~node/N1~node/N2~NodeDown~0\n" \
+#define LOG(t, n, id)       t " event node/" n "~node/" n "~~~x~" id "\n"
+#define CRASH_OF_ONE                                                                               \
+    OFF("10", "N1")                                                                                \
+    "30 view view/2~~N1, N2~N2~regroup~2\n30 state node/N1~~Up~Down~x\n"                           \
+    "30 quorum view/2~N2~quorum~pending~of 3, 2 needed~1\n"                                        \
+    "36 quorum view/2~N2~pending~quorum~of 3, 2 needed~2\n"                                        \
+    "36 owner group/Role~~node/N1~node/N2~NodeDown~0\n"                                            \
+    "36 owner group/Data~~node/N1~node/N2~NodeDown~0\n"                                            \
     "36 owner group/Core~~node/N1~node/N2~Arbitration\n"
-#define WITNESS_GOES \
-    "10 fault disk/Quorum~~~~FailDisk\n13 state resource/Witness~~Online~Failed~x\n" \
+#define WITNESS_GOES                                                                               \
+    "10 fault disk/Quorum~~~~FailDisk\n13 state resource/Witness~~Online~Failed~x\n"               \
     "13 vote resource/Witness~~1~0~failed~1\n13 vote node/N2~~1~0~even~1\n"
-#define SPLIT \
-    "10 fault network/Private~~~~x\n10 fault network/Public~~~~x\n" \
-    "30 state " ROUTE_PRIVATE "~~Up~Down~x\n30 state " ROUTE_PUBLIC "~~Up~Down~x\n" \
+#define SPLIT                                                                                      \
+    "10 fault network/Private~~~~x\n10 fault network/Public~~~~x\n"                                \
+    "30 state " ROUTE_PRIVATE "~~Up~Down~x\n30 state " ROUTE_PUBLIC "~~Up~Down~x\n"                \
     "31 view view/1~~N1, N2~N1~regroup~2\n31 view view/2~~N1, N2~N2~regroup~2\n"
-#define SPLIT_LOST \
-    "37 quorum view/2~N2~quorum~lost~of 3, 2 needed~0\n" LOG("37", "N2", "1177") \
-    SERVICE_STOPS("38", "N2")
-#define WORK_ENDS(t, r) t " work resource/" r "~node/N1~working~not working~service\n"
+#define SPLIT_LOST                                                                                 \
+    "37 quorum view/2~N2~quorum~lost~of 3, 2 needed~0\n" LOG("37", "N2", "1177")                   \
+        SERVICE_STOPS("38", "N2")
+#define WORK_ENDS(t, r)    t " work resource/" r "~node/N1~working~not working~service\n"
 #define GOES_OFFLINE(t, r) t " state resource/" r "~~Online~Offline~x\n"
 
 const struct claim claims_more[] = {
@@ -202,9 +209,12 @@ const struct claim claims_more[] = {
      "100 event",
      "102 event",
      200},
-    {"WSFC-O27", {2, true, "2019", "DiskOnly"},
+    {"WSFC-O27",
+     {2, true, "2019", "DiskOnly"},
      "10 quorum view/1~N1, N2~quorum~lost~of 1, 1 needed~0\n" LOG("10", "N1", "7024"),
-     LOG("10", "N1", "7024"), "", 60},
+     LOG("10", "N1", "7024"),
+     "",
+     60},
     {"WSFC-O28", TWO,
      "10 quorum view/1~N1, N2~quorum~lost~of 3, 2 needed~1\n" LOG("10", "N1", "1177")
          LOG("10", "N2", "1177") SERVICE_STOPS("11", "N1") SERVICE_STOPS("11", "N2")
@@ -246,20 +256,32 @@ const struct claim claims_more[] = {
      "21 quorum view/1~N1~forced~quorum~of 3, 2 needed~2\n", "", 100},
     {"WSFC-3.2.c", TWO, "10 vote resource/Witness~~1~0~failed~1\n10 vote node/N2~~1~0~even~1\n",
      "10 vote node/N2~~1~0~even~1\n", "", 20},
-    {"WSFC-3.2.b", {3, true, "2019", NULL},
+    {"WSFC-3.2.b",
+     {3, true, "2019", NULL},
      "10 view view/1~~N1, N2, N3~N1, N2~regroup~2\n10 vote node/N3~~1~0~regroup~3\n"
      "10 vote resource/Witness~~0~1~regroup~3\n",
-     "10 vote node/N3~~1~0~regroup~3\n", "", 20},
-    {"WSFC-3.2.c", {3, true, "2019", NULL},
+     "10 vote node/N3~~1~0~regroup~3\n",
+     "",
+     20},
+    {"WSFC-3.2.c",
+     {3, true, "2019", NULL},
      "10 view view/1~~N1, N2, N3~N1, N2~regroup~2\n10 vote node/N3~~1~0~regroup~3\n"
      "10 vote resource/Witness~~0~1~regroup~3\n",
-     "10 vote resource/Witness~~0~1~regroup~3\n", "", 20},
-    {"WSFC-3.2.d", {3, false, "2019", NULL}, /* a node is lost, and no vote changes */
+     "10 vote resource/Witness~~0~1~regroup~3\n",
+     "",
+     20},
+    {"WSFC-3.2.d",
+     {3, false, "2019", NULL}, /* a node is lost, and no vote changes */
      "10 view view/1~~N1, N2, N3~N1, N2~regroup~2\n10 vote node/N3~~1~0~regroup~1\n"
      "10 vote node/N2~~1~0~regroup~1\n",
-     "10 vote node/N3~~1~0~regroup~1\n10 vote node/N2~~1~0~regroup~1\n", "", 20},
+     "10 vote node/N3~~1~0~regroup~1\n10 vote node/N2~~1~0~regroup~1\n",
+     "",
+     20},
     {"WSFC-3.2.d", TWO, "10 vote resource/Witness~~1~0~failed~1\n10 vote node/N2~~1~0~even~1\n",
      "10 vote node/N2~~1~0~even~1\n", "", 20},
+    {"WSFC-Q7", TWO,
+     "9 state resource/Witness~~Online~Failed\n10 vote resource/Witness~~1~0~witness~1\n",
+     "10 vote", OFF("9", "N2") "10 vote", 20},
     {"WSFC-3.2.f", TWO, "10 vote node/N2~~1~1~x~3\n", "10 vote node/N2~~1~1~x~3\n",
      "10 vote resource/Witness~~1~0~failed~2\n", 20},
     {"WSFC-O19", TWO,
