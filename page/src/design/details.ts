@@ -4,6 +4,7 @@
  */
 import { type Design, isObject, listOf, objectOf, type Scenario, textOf } from '../state/scenario';
 import { hostsOf, mainPlacesOf } from './domains';
+import { fitted } from './edits/fit';
 import { MOBILE_SERVER, withMobileServer } from './edits/mobile';
 import { isTaken, type Named, withName } from './edits/names';
 import { put, withWindowsStated } from './edits/values';
@@ -87,7 +88,8 @@ export function withDetails(scenario: Scenario, details: Options): Scenario | { 
         const [, list, at] = NAME.exec(option) ?? [];
         const text = String(value);
         if (list === undefined) {
-            next = { ...next, design: EDITS[option]?.(next.design, text) ?? next.design };
+            const { design } = next;
+            next = { ...next, design: fitted(design, EDITS[option]?.(design, text) ?? design) };
             continue;
         }
         const old = textOf(listOf(next.design[list])[Number(at)]?.Name);

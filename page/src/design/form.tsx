@@ -6,10 +6,11 @@ import type { Design } from '../state/scenario';
 import type { View } from '../view';
 import { mainPlacesOf, MOST_MAIN_PLACES, serversOf } from './domains';
 import { isLab } from './edits/lab';
+import { nodesFor } from './edits/nodes';
 import { Choice, type Choices, List, Problem, Row } from './fields';
 import { Locations } from './locations';
 import { namedIn, Names } from './names';
-import { hasDisks, type Options, PAIR, withNodes } from './options';
+import { hasDisks, type Options, PAIR } from './options';
 import { type Field, hostQuestions, nodeQuestions, placeQuestions } from './questions';
 import { RecorderTable } from './recorders/table';
 import { endedBy, recordingQuestions } from './recording';
@@ -160,16 +161,18 @@ function Title({ design, options, error, set }: OptionsState & { readonly design
 }
 
 interface NodesProps {
+    readonly design: Design;
     /** Their names, with commas between them. */
     readonly nodes: string;
     readonly error: string | undefined;
     readonly set: (changed: Options) => void;
 }
 
-function Nodes({ nodes, error, set }: NodesProps) {
-    const known = useRef(nodes); // also the names that a smaller number has dropped
-    if (!`${known.current},`.startsWith(`${nodes},`)) {
-        known.current = nodes;
+function Nodes({ design, nodes, error, set }: NodesProps) {
+    const names = nodes.split(',');
+    const known = useRef(names); // also the names that a smaller number has dropped
+    if (names.some((name) => name && !known.current.includes(name))) {
+        known.current = names;
     }
     return (
         <>
@@ -179,10 +182,10 @@ function Nodes({ nodes, error, set }: NodesProps) {
                         {...attributes}
                         min={2}
                         max={MOST_NODES}
-                        value={nodes.split(',').length}
+                        value={names.length}
                         onChange={({ valueAsNumber }) => {
                             const count = Math.min(valueAsNumber || 0, MOST_NODES + 1);
-                            set({ nodes: withNodes(known.current, count) });
+                            set({ nodes: nodesFor(design, count, known.current) });
                         }}
                     />
                 )}
@@ -280,7 +283,11 @@ export function Form({ cluster, wanted, ...view }: Props) {
             <h2>{hasXProtect(options) ? 'Management Server and SQL Server' : 'Cluster'}</h2>
             <Templates {...view} {...state} />
             {isCluster && (
-                <Nodes nodes={String(options.nodes)} error={errorAt('nodes')} set={set} />
+                <Nodes
+                    {...{ design, set }}
+                    nodes={String(options.nodes)}
+                    error={errorAt('nodes')}
+                />
             )}
             {first.map(entry)}
             <Products {...state} design={design} />

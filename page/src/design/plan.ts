@@ -9,6 +9,7 @@ import { type Design, FIRST, fileOf, isEqual, type Scenario } from '../state/sce
 import { noteCause } from '../state/causes';
 import { split, withDetails, withDetailsKept } from './details';
 import { edit } from './edits/edit';
+import { fitted } from './edits/fit';
 import { asOwn, isLab, UNNAMED, wishesOf, withoutGuesses, withoutLab } from './edits/lab';
 import { namesOf, renamed, renamings } from './edits/nodes';
 import { put } from './edits/values';
@@ -148,7 +149,7 @@ async function withOptions(
         return own;
     }
     const { design: old, ...events } = own;
-    const design = withDetailsKept(old, await edited(program, old, options));
+    const design = fitted(old, withDetailsKept(old, await edited(program, old, options)));
     const names = renamings(namesOf(old), namesOf(design));
     const title = own.title.replace(/[\w-]+/g, (word) => names.get(word) ?? word);
     return { ...own, ...renamed(events, names), title, design };
@@ -208,7 +209,7 @@ export async function isTemplate(program: Program, design: Design): Promise<bool
     if (templateNameOf(options) === undefined) {
         return false;
     }
-    const plain = await ofOptions(program, options, isLab(design) ? 'lab' : 'none');
+    const plain = fitted({}, await ofOptions(program, options, isLab(design) ? 'lab' : 'none'));
     const wishes = wishesOf(design);
     return isEqual({ ...wishes, ...design }, { ...wishes, ...put(plain, wishes) });
 }
@@ -220,7 +221,7 @@ export async function chooseTemplate(
     options: Options,
 ): Promise<Answer> {
     const own = asOwn(scenario);
-    const design = await ofOptions(program, options);
+    const design = fitted({}, await ofOptions(program, options));
     const wishes = wishesOf(own.design);
     for (const unfit of [{}, { Costs: undefined }, { Targets: undefined }]) {
         const answer = await adopt(program, own, { ...design, ...put(wishes, unfit) });

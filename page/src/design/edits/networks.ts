@@ -16,11 +16,11 @@ import { mapResources, publicNetwork, put, unused, unusedName } from './values';
 const FIRST_NODE = 11;
 
 /** The first three numbers of a subnet that the design doesn't use. */
-function unusedSubnet(design: Design): string {
+export function unusedSubnet(design: Design): string {
     return unused(design, (number) => `192.168.${10 * number + 10}`);
 }
 
-function networkOf(subnet: string, Name: string, Role: Json, nodes: readonly string[]) {
+export function networkOf(subnet: string, Name: string, Role: Json, nodes: readonly string[]) {
     return {
         Name,
         Role,
@@ -83,23 +83,27 @@ export function withStoragePaths(design: Design, kind: string): Design {
     return { ...next, Storage: put(design.Storage, storage) };
 }
 
-/** Each address in `network` gets a twin in the other site; a name needs one of the two. */
-function withTwinAddresses(design: Design, network: Json, other: string, subnet: string): Design {
+/** Each address in `network` gets a twin in a further site (from 0); a name needs one of them. */
+export function withTwinAddresses(
+    design: Design,
+    network: Json,
+    site: number,
+    nextAddress: () => Record<'Network' | 'Address', Json | undefined>,
+): Design {
     const TTL = 300;
-    let host = 200;
+    const twinOf = (name: string) => `${name} ${String.fromCharCode('B'.charCodeAt(0) + site)}`;
     return mapResources(design, (resources) => {
         const addresses = resources.filter(
             ({ ResourceType, Network }) => ResourceType === 'IP Address' && Network === network,
         );
         return resources.flatMap((resource) => {
             if (addresses.includes(resource)) {
-                const Name = `${textOf(resource.Name)} B`;
-                const twin = { ...resource, Name, Network: other, Address: `${subnet}.${++host}` };
-                return [resource, twin];
+                const Name = twinOf(textOf(resource.Name));
+                return [resource, put(resource, { Name, ...nextAddress() })];
             }
             const needs = textOf(resource.DependencyExpression);
             const DependencyExpression = needs.replace(/\[([^\]]*)\]/g, (one, name: string) =>
-                addresses.some(({ Name }) => Name === name) ? `${one} or [${name} B]` : one,
+                addresses.some(({ Name }) => Name === name) ? `${one} or [${twinOf(name)}]` : one,
             );
             return DependencyExpression === needs
                 ? [resource]
@@ -126,5 +130,7 @@ export function withSecondSite(design: Design): Design {
               ]
             : [one],
     );
-    return withTwinAddresses({ ...design, Networks }, Name, name, subnet);
+    let host = 200;
+    const nextAddress = () => ({ Network: name, Address: `${subnet}.${++host}` });
+    return withTwinAddresses({ ...design, Networks }, Name, 0, nextAddress);
 }

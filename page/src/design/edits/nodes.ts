@@ -8,6 +8,8 @@ import {
     listOf,
     textOf,
 } from '../../state/scenario';
+import { hostsOf, outermost, placesOf } from '../domains';
+import { withNodes } from '../options';
 import { addressAfter, mapTree, put } from './values';
 
 /** Members of designs and scenarios whose values are names of nodes. */
@@ -40,9 +42,47 @@ export function renamed<Value>(tree: Value, names: ReadonlyMap<string, string>):
     }) as Value;
 }
 
-/** The new node is like the last one, and is in each list that has all others. */
+/** The site, room or rack around a fault domain; empty if there is none. */
+function placeAround(design: Design, domain: Json | undefined): string {
+    const name = outermost(design, textOf(domain));
+    return placesOf(design).some(({ Name }) => Name === name) ? name : '';
+}
+
+/** The nodes of each place that has any, the smallest list first. */
+function byPlace(design: Design, nodes: readonly JsonObject[]) {
+    const places = nodes.map(({ FaultDomain }) => placeAround(design, FaultDomain));
+    return [...new Set(places)]
+        .map((place) => nodes.filter((_, at) => places[at] === place))
+        .sort((one, other) => one.length - other.length);
+}
+
+/** For a node like `model`: the emptiest host of its place if it is virtual, else its domain. */
+function domainLike(design: Design, { FaultDomain }: JsonObject): Json | undefined {
+    const hosts = hostsOf(design).map(({ Name }) => Name);
+    const guests = (host: Json | undefined) =>
+        listOf(design.Nodes).filter((node) => node.FaultDomain === host).length;
+    const [emptiest] = hosts
+        .filter((host) => placeAround(design, host) === placeAround(design, FaultDomain))
+        .sort((one, other) => guests(one) - guests(other));
+    return hosts.includes(FaultDomain) ? emptiest : FaultDomain;
+}
+
+/** The option for so many nodes. `known` names come first; the fullest place loses a node first. */
+export function nodesFor(design: Design, count: number, known = namesOf(design)): string {
+    if (count >= known.length) {
+        return withNodes(known.join(','), count);
+    }
+    const nodes = listOf(design.Nodes).filter(({ Name }) => known.includes(textOf(Name)));
+    const absent = known.filter((name) => !namesOf(design).includes(name));
+    const dropped = absent.at(-1) ?? byPlace(design, nodes).at(-1)?.at(-1)?.Name;
+    const rest = known.filter((name) => name !== dropped);
+    return nodesFor(design, Math.max(count, 0), rest);
+}
+
+/** The new node is like the last one of the emptiest place, and in each list with all others. */
 function withNode(design: Design, name: string): Design {
     const others = namesOf(design);
+    const model = byPlace(design, listOf(design.Nodes))[0]?.at(-1) ?? {};
     return mapTree(design, (value, member) => {
         if (!isList(value)) {
             return value;
@@ -50,11 +90,10 @@ function withNode(design: Design, name: string): Design {
         if (NAMES_NODES.test(member) && others.every((one) => value.includes(one))) {
             return [...value, name];
         }
-        const last = listOf(value).at(-1);
-        if (member === 'Nodes' && last?.Name !== undefined) {
-            return [...value, named(last, name)];
+        if (member === 'Nodes' && listOf(value).at(-1)?.Name !== undefined) {
+            return [...value, put(named(model, name), { FaultDomain: domainLike(design, model) })];
         }
-        const like = listOf(value).filter(({ Node }) => Node === others.at(-1));
+        const like = listOf(value).filter(({ Node }) => Node === model.Name);
         const copyOf = (one: JsonObject) =>
             put(one, { Node: name, Address: addressAfter(design, one.Address) });
         return [...value, ...like.map(copyOf)];
