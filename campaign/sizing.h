@@ -62,9 +62,9 @@ extern const char *const cs_target_words[CS_TARGET_RESULTS];
 struct cs_sizing_target {
     double availability; /* share of the time; 0: none */
     enum cs_target_result result;
-    double years; /* undecided: so many more would decide, about; 0: nobody can tell */
-    double chance; /* the share of the plausible cases in which the availability is met */
-    cs_time longest_us;               /* longest acceptable outage; 0: none */
+    double years;       /* undecided: so many more would decide, about; 0: nobody can tell */
+    double chance;      /* the share of the plausible cases in which the availability is met */
+    cs_time longest_us; /* longest acceptable outage; 0: none */
     cs_time after_us[CS_AFTER_TYPES]; /* the same after such a failure; 0: as after all others */
     bool limits_outages;              /* one of these at least */
     double longer; /* the share of all outages that last longer than acceptable */
@@ -74,8 +74,8 @@ struct cs_sizing_target {
     unsigned limits, untested; /* those that there are; those that no failure with a rate meets */
     double longer_after[CS_AFTER_TYPES]; /* the parts of `longer` */
     /* Exceeded limits that single failures clearly meet; bit CS_AFTER_TYPES is for data loss. */
- unsigned met_alone;
-    cs_time data_us;                     /* most data that may be lost at once; 0: none */
+    unsigned met_alone;
+    cs_time data_us;     /* most data that may be lost at once; 0: none */
     unsigned loss_after; /* 1 << t for each type of failure to which that applies; 0: all */
     double losses;       /* so often in a year more is lost */
     bool is_quiet;       /* no failure has a rate, and nothing is done: nothing tests any target */
@@ -209,8 +209,8 @@ struct cs_sizing_process {
     /* Of a default rate: "supported", "disputed" or "no evidence"; else NULL. */
     const char *evidence;
     double shortest_us, longest_us; /* the range of its mean time between failures */
-    double strikes; /* a year */
-    bool planned;   /* updates: work that somebody chose to do then */
+    double strikes;                 /* a year */
+    bool planned;                   /* updates: work that somebody chose to do then */
 };
 
 /* False: it never happens in a campaign. */
@@ -362,7 +362,7 @@ struct cs_sizing_comparison {
     const struct cs_sizing **designs; /* the first is what the others are compared with */
     const char **labels;
     const char **titles; /* for people, where a label is a change as it was typed; NULL: none */
-    const char **prices; /* of the change to the first design, or NULL; NULL: none has one */
+    const struct cs_price *prices; /* of the change to the first design; NULL: none has one */
     const struct cs_extra_equipment *extras; /* by design; NULL: none has any */
     /* By design: the settings in which its file differs from the first one's; NULL: unknown. */
     struct cs_sizing_settings {

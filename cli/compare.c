@@ -174,17 +174,20 @@ static bool find_entries(const struct cs_args *args, struct alternatives *all, i
 
 /* ---- The result ---- */
 
-/* Of the designs that --with makes; NULL if none has a price. */
-static const char **find_prices(const struct cs_args *args, const struct alternatives *all)
+/* Only designs that --with makes can have a price; NULL if none has. */
+static const struct cs_price *find_prices(const struct cs_args *args,
+                                          const struct alternatives *all)
 {
-    const char **prices = CS_NEW_ARRAY(args->arena, const char *, all->count);
+    struct cs_price *prices = CS_NEW_ARRAY(args->arena, struct cs_price, all->count);
     const size_t shared = all->entries[0].options.n_sets;
     bool any = false;
-    for (size_t i = args->n_operands; i < all->count; i++) {
+    for (size_t i = 1; i < all->count; i++) {
         const struct cs_load_options *own = &all->entries[i].options;
-        prices[i] = cs_price_of_changes(args->arena, all->sources[0], all->scenarios[0],
-                                        own->sets + shared, own->n_sets - shared);
-        any = any || prices[i] != NULL;
+        prices[i] = i < args->n_operands
+                        ? (struct cs_price){.purchases = 1, .unpriced = 1}
+                        : cs_price_of_changes(args->arena, all->sources[0], all->scenarios[0],
+                                              own->sets + shared, own->n_sets - shared);
+        any = any || prices[i].text != NULL;
     }
     return any ? prices : NULL;
 }

@@ -3,33 +3,18 @@
 #include "reports/campaigns/architectures/layout.h"
 #include "sim/base/json_writer.h"
 
-/* Both architectures are priced with the least edition, so neither is called the user's design. */
-static const char *say_headline(const struct cs_document *words,
-                                const struct cs_assessment *assessment)
+const char *cs_say_other_architecture(const struct cs_document *words,
+                                      const struct cs_other_architecture *other)
 {
-    const struct cs_other_architecture *other = assessment->architecture;
-    const struct cs_way *way = &other->way;
-    size_t met = cs_count_standings(way->standings, assessment->n_goals, CS_TARGET_MET);
-    const char *own = cs_say_price(words, &other->present.price);
-    const char *parts = CS_SAID(words, CS_T_WAYS_EDITION, {"edition", way->edition});
-    parts = cs_join(words, parts, ", ",
-                    way->n_improvements == 0
-                        ? NULL
-                        : cs_say_counted(words, way->n_improvements, CS_T_ASSESS_CHANGES));
-    const char *name = cs_say_with(
-        words, cs_doc_sentence(words, cs_doc_fixed(words, way->type->name)), parts);
-    return cs_join(
+    const struct cs_price *price = &other->way.price;
+    const bool costs_less = price->unpriced == 0 && price->cents < other->present.price.cents;
+    const enum cs_fixed_text text = other->reason == CS_OTHER_MEETS_MORE ? CS_T_WAYS_OTHER_IS_BETTER
+                                    : costs_less                         ? CS_T_WAYS_OTHER_CHEAPER
+                                                                         : CS_T_WAYS_OTHER_CLOSER;
+    return cs_doc_sentence(
         words,
-        CS_SAID(words,
-                other->reason == CS_OTHER_CLOSER ? CS_T_WAYS_OTHER_CLOSER : CS_T_WAYS_OTHER_MEETS,
-                {"name", name},
-                {"targets", cs_say_so_many_targets(words, met, cs_count_targets(assessment))}),
-        " ",
-        CS_SAID(words, other->is_installed ? CS_T_WAYS_FROM_PRESENT : CS_T_WAYS_BUILT_NEW,
-                {"price", cs_say_price(words, &way->price)}, {"edition", other->present.edition},
-                {"other", other->reason == CS_OTHER_MEETS_MORE
-                              ? CS_SAID(words, CS_T_WAYS_FOR_FEWER, {"price", own})
-                              : own}));
+        CS_SAID(words, text, {"name", cs_doc_fixed(words, other->way.type->name)},
+                {"condition", other->is_installed ? "" : cs_doc_fixed(words, CS_T_WAYS_IF_NEW)}));
 }
 
 static const char *say_risks(const struct cs_document *words,
@@ -42,17 +27,41 @@ static const char *say_risks(const struct cs_document *words,
     return cs_join(words, text, " ", cs_say_way_chances(words, way, assessment->n_goals));
 }
 
-const char *cs_say_other_architecture(const struct cs_assessment_summary *summary)
+/* Both are priced with the least edition, so neither is called the user's design. */
+void cs_assessment_add_both_ways(const struct cs_assessment_layout *layout)
 {
-    const struct cs_document *words = summary->words;
-    const struct cs_assessment *assessment = summary->assessment;
-    if (assessment->architecture == NULL) {
-        return NULL;
+    struct cs_document *document = layout->document;
+    const struct cs_other_architecture *other = layout->summary->assessment->architecture;
+    const struct cs_way *const ways[] = {&other->present, &other->way};
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, other->is_installed ? CS_T_WAYS_FROM_PRESENT : CS_T_WAYS_BUILT_NEW),
+         CS_ALIGN_START, 3},
+        {cs_doc_fixed(document, CS_T_SQL_SERVER), CS_ALIGN_START, 0},
+        {cs_doc_fixed(document, CS_T_ASSESS_COST), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_WAYS_ROW_TARGETS), CS_ALIGN_END, 0}};
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    for (size_t i = 0; i < CS_LEN(ways); i++) {
+        const size_t changes = i == 0 ? layout->summary->assessment->n_steps
+                                      : ways[i]->n_improvements;
+        cs_tell_cell(
+            document,
+            cs_join(document,
+                    cs_doc_fixed(document, i == 0 ? CS_T_WAYS_YOURS : ways[i]->type->title), ", ",
+                    changes == 0 ? NULL : cs_say_counted(document, changes, CS_T_ASSESS_CHANGES)));
+        cs_tell_cell(document, ways[i]->edition);
+        cs_tell_cell(document, cs_say_price(document, &ways[i]->price));
+        cs_tell_cell(document, cs_say_met(layout->summary, ways[i]->standings));
     }
-    const bool is_tie = assessment->architecture->reason == CS_OTHER_DOCUMENTED;
-    const char *text = cs_join(words, say_headline(words, assessment), " ",
-                               is_tie ? cs_doc_fixed(words, CS_T_WAYS_AS_DOCUMENTED) : NULL);
-    return cs_join(words, text, " ", say_risks(words, assessment));
+    const char *risks = cs_join(document,
+                                other->reason == CS_OTHER_DOCUMENTED
+                                    ? cs_doc_fixed(document, CS_T_WAYS_AS_DOCUMENTED)
+                                    : NULL,
+                                " ", say_risks(document, layout->summary->assessment));
+    cs_tell_optional(
+        document, CS_INK_PLAIN,
+        risks == NULL
+            ? NULL
+            : cs_join(document, cs_doc_fixed(document, other->way.type->title), ": ", risks));
 }
 
 void cs_assessment_add_architecture(const struct cs_assessment_layout *layout)
@@ -83,13 +92,7 @@ void cs_assessment_add_architecture(const struct cs_assessment_layout *layout)
     cs_tell_cell(document, cs_doc_fixed(document, assessment->architecture->is_installed
                                                       ? CS_T_WAYS_PARTS
                                                       : CS_T_WAYS_PARTS_NEW));
-    const struct cs_way *own = &assessment->architecture->present;
-    const char *parts = cs_join(
-        document, cs_say_upgrades(document, own->purchases, own->n_purchases, ", "), ", ",
-        assessment->n_steps == 0 ? NULL : cs_say_changes(layout->summary, present));
-    cs_tell_cell(document,
-                 cs_doc_sentence(document,
-                                 parts != NULL ? parts : cs_doc_fixed(document, CS_T_BUY_NOTHING)));
+    cs_tell_cell(document, cs_say_way_parts(document, &assessment->architecture->present));
     cs_tell_cell(document, cs_say_way_parts(document, way));
     if (cs_has_appendix(document->cover)) {
         cs_tell_way_diagram(document, way);
@@ -110,7 +113,7 @@ void cs_assessment_architecture_json(struct cs_text *out,
     if (other != NULL) {
         cs_way_json(out, &other->way, assessment->subjects, assessment->goals, assessment->n_goals);
         cs_json_text(out, "reason", reasons[other->reason]);
-        cs_json_text(out, "headline", say_headline(summary->words, assessment));
+        cs_json_text(out, "headline", cs_say_other_architecture(summary->words, other));
         cs_json_text(out, "sentence",
                      cs_join(summary->words, cs_say_way_needs(summary->words, &other->way), " ",
                              say_risks(summary->words, assessment)));

@@ -32,11 +32,12 @@ static const char *say_chances(const struct cs_assessment_summary *summary)
         const double chance = assessment->after.chances.each[g];
         if (cs_is_open(chance) || (goal->kind == CS_GOAL_AVAILABILITY &&
                                    assessment->after.chances.all >= CS_NEARLY_ALL)) {
-            cs_short_list_add(words, &list,
-                              CS_SAID(words, CS_T_ASSESS_CHANCE_OF,
-                                      {"name", summary->subjects[goal->subject].in_text},
-                                      {"target", goal->text},
-                                      {"cases", cs_say_cases(words, chance)}));
+            cs_short_list_add(
+                words, &list,
+                CS_SAID(words,
+                        assessment->n_goals == 1 ? CS_T_ASSESS_CHANCE : CS_T_ASSESS_CHANCE_OF,
+                        {"name", summary->subjects[goal->subject].in_text}, {"target", goal->text},
+                        {"cases", cs_say_cases(words, chance)}));
         }
     }
     return list.count == 0

@@ -93,7 +93,9 @@ void cs_assessment_add_overview(const struct cs_assessment_layout *layout)
     if (summary->n_alternatives > 0) {
         add_alternatives(layout);
     }
-    cs_tell_optional(document, CS_INK_PLAIN, cs_say_other_architecture(summary));
+    if (summary->assessment->architecture != NULL) {
+        cs_assessment_add_both_ways(layout);
+    }
     cs_doc_section(document, "risks", CS_T_ASSESS_RISKS);
     cs_tell_optional(document, CS_INK_PLAIN,
                      needs_causes || !document->is_screen ? summary->remaining : NULL);

@@ -106,7 +106,7 @@ static const char *say_some_beyond(const struct cs_assessment_summary *summary)
     const bool meets_more = met > cs_count_goals(assessment, assessment->before.combination,
                                                  CS_TARGET_MET);
     return say(summary, meets_more ? CS_T_ASSESS_REACHES_SOME : CS_T_ASSESS_COMES_CLOSER, first,
-               met);
+               cs_count_goals(assessment, after, CS_TARGET_MISSED));
 }
 
 /* What the changes achieve; NULL: there is nothing to add. */
@@ -201,13 +201,11 @@ void cs_select_verdict(struct cs_assessment_summary *summary)
         const struct cs_goal_row *lead = lead_of(&summary->goals);
         summary->state = say_state(summary, lead);
         summary->answer = say_answer(summary, lead);
+        const struct cs_other_architecture *other = summary->assessment->architecture;
         summary->sentence = cs_join(
             words, cs_is_met_uncertainly(summary->assessment) ? summary->robustness : NULL, " ",
-            cs_join(words,
-                    has_better_architecture(summary->assessment)
-                        ? cs_doc_fixed(words, CS_T_WAYS_OTHER_IS_BETTER)
-                        : NULL,
-                    " ", say_outlook(summary)));
+            cs_join(words, say_outlook(summary), " ",
+                    other == NULL ? NULL : cs_say_other_architecture(words, other)));
     }
     for (size_t i = 0; i < summary->assessment->n_untested; i++) {
         summary->sentence = cs_join(

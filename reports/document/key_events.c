@@ -822,7 +822,8 @@ static struct cs_key_event step_of(const struct teller *teller, size_t first)
         .detail = "",
         .repetitions = "",
         .is_shared = item->together,
-        .is_minor = item->kind == CS_EVENT_NODE && teller->story->pair == NULL};
+        .is_minor = item->kind == CS_EVENT_STILL_OUT || /* the table of services has them */
+                    (item->kind == CS_EVENT_NODE && teller->story->pair == NULL)};
     for (size_t i = first; event.count < item->times; i++) {
         if (teller->items[i].group == first) {
             event.records[event.count++] = teller->items[i].record;

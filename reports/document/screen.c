@@ -201,7 +201,11 @@ void cs_first_print(struct cs_paper *paper, const struct cs_report *report, enum
     }
     say_verdict(&document, summary);
     end_paragraph(&document, &count);
-    if (all && summary->events.count > 1) { /* the explanation has a single one */
+    size_t steps = 0;
+    for (size_t i = 0; i < summary->events.count; i++) {
+        steps += !summary->events.list[i].is_minor;
+    }
+    if (all && steps > 1) { /* the explanation has a single one */
         cs_doc_key_events(&document, summary, false);
         end_paragraph(&document, &count);
     }

@@ -196,6 +196,8 @@ static bool shares_row(const struct cs_report *report, const struct cs_summary_r
     return cs_target_is_untested(target) ||
            ((row->served->n_outages > 0) == (served->n_outages > 0) &&
             cs_doc_is_still_out(row->served) == cs_doc_is_still_out(served) &&
+            lacks_workstation(report->story, row->served) ==
+                lacks_workstation(report->story, served) &&
             is_replaced(report, row->served) == is_replaced(report, served));
 }
 

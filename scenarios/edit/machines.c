@@ -70,19 +70,23 @@ void cs_edit_virtualize(struct cs_edit *edit)
 /* ---- Another node ---- */
 
 /* The element of the list `key` that is about the node; NULL. */
-static const cJSON *entry_of(const cJSON *object, const char *key, const struct cs_node *node)
+static const cJSON *entry_of(const cJSON *object, const char *key, const char *node)
 {
     const cJSON *it = cs_edit_first(object, key);
-    while (it != NULL && !cs_same_name(cs_text_at(cs_json_member(it, "Node")), node->name)) {
+    while (it != NULL && !cs_same_name(cs_text_at(cs_json_member(it, "Node")), node)) {
         it = it->next;
     }
     return it;
 }
 
 void cs_edit_interface(struct cs_edit *edit, cJSON *network, const struct cs_slot *slot,
-                       const cJSON *model)
+                       const char *like)
 {
     static const char *const settings[] = {"AddressMask", "Gateway", "PrimaryDNS", "SecondaryDNS"};
+    const cJSON *given = cs_edit_named(edit->given, "Networks",
+                                       cs_text_at(cs_json_member(network, "Name")));
+    const cJSON *model = entry_of(given, "Interfaces", like);
+    model = model != NULL ? model : cs_edit_first(given, "Interfaces");
     cJSON *own = cs_edit_add(edit, network, "Interfaces", "{'Node':$,'Address':$}", slot->name,
                              slot->address);
     for (size_t k = 0; k < CS_LEN(settings); k++) {
@@ -103,8 +107,7 @@ static void connect_node(struct cs_edit *edit, const char *name, int like)
         const struct cs_slot own = {
             .name = name,
             .address = near.address == NULL ? NULL : cs_edit_address(edit, &near, CS_NONE)};
-        cs_edit_interface(edit, network, &own,
-                          entry_of(network, "Interfaces", &edit->from->nodes[like]));
+        cs_edit_interface(edit, network, &own, edit->from->nodes[like].name);
     }
 }
 
@@ -119,7 +122,7 @@ static void equip_node(struct cs_edit *edit, const char *name, int like)
         }
     }
     if (design->xprotect.certificates != NULL && design->xprotect.certificates[like].installed) {
-        const cJSON *model = entry_of(xprotect, "Certificates", &design->nodes[like]);
+        const cJSON *model = entry_of(xprotect, "Certificates", design->nodes[like].name);
         cs_edit_copy(edit, cs_edit_add(edit, xprotect, "Certificates", "{'Node':$}", name),
                      "Expires", cs_json_member(model, "Expires"));
     }

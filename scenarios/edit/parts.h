@@ -44,10 +44,10 @@ cJSON *cs_edit_cluster(struct cs_edit *edit, const char *name, enum cs_windows w
  * virtual one gets a host of its own. Returns its name. */
 const char *cs_edit_node(struct cs_edit *edit);
 
-/* Connects the slot's node, with the mask, gateway and DNS servers of the interface `model`, which
- * may be NULL. */
+/* Connects the slot's node, with the mask, gateway and DNS servers that the original's node `like`
+ * has there, else its first node. */
 void cs_edit_interface(struct cs_edit *edit, cJSON *network, const struct cs_slot *slot,
-                       const cJSON *model);
+                       const char *like);
 
 /* Makes the first two slots, which are computers, a failover pair. Returns its object. */
 cJSON *cs_edit_pair(struct cs_edit *edit, const char *name);

@@ -142,6 +142,18 @@ const struct cs_change_cost *cs_quote_currency(struct cs_quote quote,
     return quote.own != NULL || candidate->purchases > 0 ? quote.own : quote.included;
 }
 
+const char *cs_bought_with(const struct cs_candidate *candidate, struct cs_quote quote)
+{
+    const enum cs_remedy_id goods = goods_of(candidate->remedy);
+    if (goods == candidate->remedy ||
+        (quote.own != NULL && cs_remedy_find(quote.own->change) != goods)) {
+        return NULL;
+    }
+    return goods == CS_R_WITNESS          ? cs_remedies[CS_R_WITNESS].id
+           : goods == CS_R_MIRROR_WITNESS ? cs_remedies[CS_R_MIRROR].id
+                                          : NULL;
+}
+
 static int64_t rank_of(const struct cs_design *design, const struct cs_candidate *candidate)
 {
     const struct cs_quote quote = cs_quote_of(design, NULL, 0, candidate);

@@ -27,6 +27,10 @@ struct cs_quote cs_quote_of(const struct cs_design *design, const struct cs_chan
 const struct cs_change_cost *cs_quote_currency(struct cs_quote quote,
                                                const struct cs_candidate *candidate);
 
+/* For the move of a witness without a price of its own: the id of the purchase that includes that
+ * witness. Else NULL. */
+const char *cs_bought_with(const struct cs_candidate *candidate, struct cs_quote quote);
+
 /* Whether `left` is known to cost less. A purchase without a price ranks above any sum. Without
  * prices, it is only known of fewer purchases of the same thing. */
 bool cs_is_cheaper(const struct cs_design *design, const struct cs_candidate *left,

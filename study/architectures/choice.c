@@ -48,6 +48,7 @@ struct rank {
     struct cs_way_score score;
     int types;                 /* of failure that miss a limit */
     struct cs_way_score usual; /* as simulated */
+    bool suffices;             /* as simulated, it meets all deciding goals that servers can meet */
     double downtime;
     const struct cs_way *way;
 };
@@ -68,7 +69,7 @@ static struct rank rank_of(const struct cs_contender *it, const bool *decides, s
     struct rank rank = {.downtime = i == AS_SIMULATED ? it->way->service->downtime_us.value
                                                       : cs_downtime_in(it->service, i),
                         .way = it->way};
-    int deciding = 0, met = 0, usually_met = 0;
+    int deciding = 0, met = 0, usually_met = 0, inevitable = 0;
     for (size_t g = 0; g < goals->count; g++) {
         const struct cs_goal_standing *standing = &it->way->standings[g];
         const bool is_yearly = goals->list[g].kind == CS_GOAL_AVAILABILITY;
@@ -83,9 +84,13 @@ static struct rank rank_of(const struct cs_contender *it, const bool *decides, s
         met += decides[g] && fault == 0;
         rank.usual.faults += fault_of(standing->result);
         usually_met += decides[g] && fault_of(standing->result) == 0;
+        inevitable += decides[g] && cs_is_inevitable(standing);
     }
     rank.usual.is_settled = deciding > 0 && usually_met == deciding;
     rank.score.is_settled = deciding > 0 && met == deciding;
+    rank.suffices = usually_met > 0 && usually_met + inevitable == deciding;
+    /* A way must not lose for lack of a free setting. In the cases, it has those of its equals. */
+    rank.downtime *= i == AS_SIMULATED && !rank.usual.is_settled ? 1 - it->reserve_share : 1;
     return rank;
 }
 
@@ -130,7 +135,7 @@ static struct decision decide(const struct cs_contender *contenders, size_t coun
     it.chosen = it.leader;
     for (const struct rank *own = it.ranks; own < it.ranks + count; own++) {
         if (compare_targets(own, leader) == 0 &&
-            own->downtime * (1.0 - WORTH_PAYING) <= leader->downtime &&
+            (own->suffices || own->downtime * (1.0 - WORTH_PAYING) <= leader->downtime) &&
             cs_prices_compare(&own->way->estimate, &it.ranks[it.chosen].way->estimate) < 0) {
             it.chosen = (size_t)(own - it.ranks);
         }

@@ -314,7 +314,8 @@ const struct cs_extra_equipment *cs_extra_equipment_of(struct cs_arena *arena,
 struct cs_price cs_prices_add(struct cs_arena *arena, struct cs_price a, struct cs_price b)
 {
     struct cs_price sum = {a.purchases + b.purchases, a.unpriced + b.unpriced, a.cents + b.cents,
-                           a.text != NULL ? a.text : b.text};
+                           a.text != NULL ? a.text : b.text,
+                           a.currency != NULL ? a.currency : b.currency};
     struct cs_change_cost currency = {0};
     if (a.text != NULL && b.text != NULL && cs_amount_read(arena, a.text, &currency)) {
         sum.text = cs_price_text(arena, &currency, sum.cents);

@@ -126,8 +126,7 @@ static void connect_node(struct cs_edit *edit, struct cs_slot *slot, const struc
             edit, network, "'Address':$,'AddressMask':'255.255.255.0'",
             cs_arena_printf(edit->arena, "%.*s.0", (int)(point - slot->address), slot->address));
     }
-    const cJSON *given = cs_edit_named(edit->given, "Networks", slot->network);
-    cs_edit_interface(edit, network, slot, cs_edit_first(given, "Interfaces"));
+    cs_edit_interface(edit, network, slot, slot->name);
 }
 
 static void add_cluster(struct cs_sketch *sketch)

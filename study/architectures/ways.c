@@ -27,11 +27,11 @@ static struct cs_price estimate_of(const struct finding *f, struct cs_price pric
     return price;
 }
 
-static bool is_bought(const struct cs_way *way, const struct cs_upgrade *purchase)
+static bool is_bought(const struct cs_way *way, const char *id)
 {
     bool is = false;
     for (size_t i = 0; i < way->n_purchases; i++) {
-        is = is || (cs_same_name(way->purchases[i].id, purchase->id));
+        is = is || cs_same_name(way->purchases[i].id, id);
     }
     return is;
 }
@@ -51,7 +51,7 @@ static int64_t apply_budget(const struct finding *f, struct cs_found_way *it)
     way->budget = left < 0 ? CS_BUDGET_EXCEEDED : CS_BUDGET_KEPT;
     for (size_t i = 0; left >= 0 && it->base.unpriced > 0 && i < way->n_purchases; i++) {
         if (way->purchases[i].price.unpriced > 0 &&
-            !is_bought(&paid->built.way, &way->purchases[i])) {
+            !is_bought(&paid->built.way, way->purchases[i].id)) {
             way->budget = CS_BUDGET_UNKNOWN;
         }
     }
@@ -69,16 +69,29 @@ static void contend_with(const struct finding *f, struct cs_found_way *it,
     it->cases = cs_design_cases_of(f->arena, f->goals, evaluation->judged.standings, sizing);
 }
 
-/* Whether the change only moves the witness that the way buys, and has no price of its own. */
-static bool is_paid_for(const struct cs_way *way, const struct cs_upgrade *change)
+/* A witness that the way has yet to buy is bought once, wherever a change puts it. */
+static struct cs_upgrade priced_for(const struct cs_way *way, struct cs_upgrade change)
 {
-    const enum cs_remedy_id remedy = cs_remedy_find(change->id);
-    bool is = false;
-    for (size_t i = 0; i < way->n_purchases; i++) {
-        is = is || (cs_remedy_find(way->purchases[i].id) == CS_R_WITNESS &&
-                    cs_prices_compare(&way->purchases[i].price, &change->price) == 0);
+    if (change.bought_with != NULL && is_bought(way, change.bought_with)) {
+        change.price = (struct cs_price){0};
     }
-    return is && (remedy == CS_R_WITNESS_APART || remedy == CS_R_WITNESS_OUTSIDE);
+    return change;
+}
+
+/* Gives the upgrades their prices in the way, and what it leaves of the budget. Returns whether a
+ * price differs. */
+static bool fit_upgrades(const struct finding *f, struct cs_found_way *it,
+                         struct cs_upgrades *upgrades)
+{
+    struct cs_upgrade *list = CS_NEW_ARRAY(f->arena, struct cs_upgrade, upgrades->count + 1);
+    bool differs = false;
+    for (size_t i = 0; i < upgrades->count; i++) {
+        list[i] = priced_for(&it->built.way, upgrades->list[i]);
+        differs |= list[i].price.purchases != upgrades->list[i].price.purchases;
+    }
+    upgrades->list = list;
+    upgrades->budget.cents = apply_budget(f, it);
+    return differs;
 }
 
 static void set_figures(const struct finding *f, struct cs_found_way *it,
@@ -89,8 +102,7 @@ static void set_figures(const struct finding *f, struct cs_found_way *it,
     struct cs_upgrade *list = CS_NEW_ARRAY(f->arena, struct cs_upgrade, changes->n_upgrades + 1);
     way->price = it->base;
     for (size_t i = 0; i < changes->n_upgrades; i++) {
-        list[i] = *changes->upgrades[i];
-        list[i].price = is_paid_for(way, &list[i]) ? (struct cs_price){0} : list[i].price;
+        list[i] = priced_for(way, *changes->upgrades[i]);
         way->price = cs_prices_add(f->arena, way->price, list[i].price);
     }
     way->improvements = list;
@@ -122,7 +134,7 @@ static struct cs_search *begin_search(const struct finding *f, struct cs_found_w
     const bool is_valid = cs_upgrades_find(f->arena, it->built.source, &f->wishes, upgrades,
                                            &diags);
     CS_ASSERT(is_valid);
-    upgrades->budget.cents = apply_budget(f, it);
+    (void)fit_upgrades(f, it, upgrades);
     return cs_search_new(f->arena, f->ways->own->evaluator, upgrades,
                          it->built.way.type->way == CS_WAY_SINGLE ? conversions(upgrades) : 0);
 }
@@ -210,12 +222,12 @@ static bool search_in(struct finding *f, struct cs_found_way *it)
     return best != NULL;
 }
 
-/* The search in the user's design, with the money that its own parts leave. */
+/* The search in the user's design, with the prices and the money of its way. */
 static struct cs_search *affordable_search(const struct finding *f, struct cs_changes edition,
                                            const struct cs_confirmed *answer)
 {
     struct cs_search *own = f->ways->own;
-    if (!f->wants_all || !own->upgrades->has_budget) {
+    if (!f->wants_all) {
         return own;
     }
     struct cs_found_way bare = *f->ways->present;
@@ -223,10 +235,12 @@ static struct cs_search *affordable_search(const struct finding *f, struct cs_ch
     cs_way_quote(f->arena, &bare.built, own->design, own->design, &f->wishes);
     bare.base = bare.built.way.price;
     struct cs_upgrades *upgrades = CS_COPY_ARRAY(f->arena, own->upgrades, 1);
-    upgrades->budget.cents = apply_budget(f, &bare);
-    return answer->combination->price.cents <= upgrades->budget.cents
-               ? own
-               : cs_search_new(f->arena, own->evaluator, upgrades, 0);
+    const bool has_other_prices = fit_upgrades(f, &bare, upgrades);
+    /* A search that a budget has limited may end elsewhere with another one. */
+    const bool fits = own->unlimited == NULL
+                          ? answer->combination->price.cents <= upgrades->budget.cents
+                          : own->upgrades->budget.cents == upgrades->budget.cents;
+    return fits && !has_other_prices ? own : cs_search_new(f->arena, own->evaluator, upgrades, 0);
 }
 
 /* The present way is the answer of the user's own design, with the least edition that it needs. A
@@ -399,6 +413,7 @@ static void find_reserve(const struct finding *f, struct cs_found_way *it)
             const struct cs_upgrade *best = cs_search_reserve(it->search, it->set, s, &share);
             way->reserve = share >= least_share ? best : NULL;
             way->reserve_us = share * way->service->downtime_us.value;
+            it->reserve_share = way->reserve == NULL ? 0 : share;
             return;
         }
     }
@@ -411,7 +426,6 @@ static bool share_settings(const struct finding *f, struct cs_found_way *it)
     struct cs_way *way = &it->built.way;
     const int faults = cs_score_of(f->goals, way->standings).faults;
     bool is_shared = false;
-    find_reserve(f, it);
     for (size_t i = 0; way->reserve != NULL && i < f->ways->count; i++) {
         const struct cs_way *other = &f->ways->found[i].built.way;
         is_shared |= has_improvement(other, way->reserve) &&
@@ -446,12 +460,14 @@ static void choose(const struct finding *f)
             cheapest = it;
         }
         if (it->built.way.budget == CS_BUDGET_KEPT) {
-            contenders[count++] = (struct cs_contender){&it->built.way, it->cases, it->service};
+            contenders[count++] = (struct cs_contender){&it->built.way, it->cases, it->service,
+                                                        it->reserve_share};
         }
     }
     if (count == 0) {
         struct cs_found_way *it = cheapest != NULL ? cheapest : f->ways->present;
-        contenders[count++] = (struct cs_contender){&it->built.way, it->cases, it->service};
+        contenders[count++] = (struct cs_contender){&it->built.way, it->cases, it->service,
+                                                    it->reserve_share};
     }
     struct cs_architectures *result = f->ways->result;
     cs_ways_choose(f->arena, contenders, count, result);
@@ -502,8 +518,13 @@ static bool find(struct finding *f, struct cs_search *own, const struct cs_confi
         is_whole = search_in(f, it);
     }
     is_whole = is_whole && try_lean(f);
-    for (size_t i = 0; is_whole && f->wants_all && i < f->ways->count; i++) {
-        is_whole = share_settings(f, &f->ways->found[i]);
+    for (size_t i = 0; is_whole && i < f->ways->count; i++) {
+        struct cs_found_way *it = &f->ways->found[i];
+        if (f->wants_all || (it->evaluation != NULL &&
+                             !cs_score_of(f->goals, it->built.way.standings).is_settled)) {
+            find_reserve(f, it);
+        }
+        is_whole = !f->wants_all || share_settings(f, it);
     }
     if (is_whole) {
         choose(f);

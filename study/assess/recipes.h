@@ -37,6 +37,9 @@ CS_MUST_USE bool cs_read_tried(struct cs_arena *arena, const struct cs_source *s
                                struct cs_given_text given, const char **title,
                                struct cs_changes *changes, struct cs_diags *diags);
 
+/* The currency of an amount; a symbol stands for its usual code. Empty if it names none. */
+const char *cs_currency_of(struct cs_arena *arena, const struct cs_change_cost *cost);
+
 /* Sets `prices` to those that can be read, for finders. cs_apply_wishes refuses the others. */
 void cs_peek_prices(struct cs_arena *arena, const struct cs_upgrade_wishes *wishes,
                     struct cs_upgrade_recipes *recipes);

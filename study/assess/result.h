@@ -8,10 +8,11 @@
 
 /* What changes cost. Prices are the user's, and never assumed. */
 struct cs_price {
-    int purchases;    /* things to buy: 0 for a setting */
-    int unpriced;     /* those of them without a price */
-    int64_t cents;    /* hundredths of the currency, of all that has a price */
-    const char *text; /* "EUR 6,000"; NULL: nothing has a price */
+    int purchases;        /* things to buy: 0 for a setting */
+    int unpriced;         /* those of them without a price */
+    int64_t cents;        /* hundredths of the currency, of all that has a price */
+    const char *text;     /* "EUR 6,000"; NULL: nothing has a price */
+    const char *currency; /* of a sum with a text: "EUR", also for "€"; empty: none is named */
 };
 
 /* A change that the search can make. */
@@ -24,6 +25,9 @@ struct cs_upgrade {
     size_t n_changes;
     const char *needs; /* the id of an upgrade that makes it possible, and comes first; NULL */
     struct cs_price price;
+    /* If it moves a witness, and has no price of its own: the id of the purchase that includes that
+     * witness. Else NULL. */
+    const char *bought_with;
     bool is_users;      /* the user listed it */
     bool is_correction; /* it returns a harmful setting to a sound value */
     const char *flaw;   /* that a correction removes, as the review words it; may be NULL */

@@ -464,6 +464,7 @@ struct cs_price cs_upgrades_price(struct cs_arena *arena, const struct cs_upgrad
         }
     }
     sum.text = !has_price ? NULL : cs_price_text(arena, &upgrades->recipes->currency, sum.cents);
+    sum.currency = !has_price ? NULL : cs_currency_of(arena, &upgrades->recipes->currency);
     return sum;
 }
 

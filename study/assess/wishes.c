@@ -187,8 +187,7 @@ static bool check_id(const struct cs_upgrade_recipes *recipes, const char *optio
 
 /* ---- Prices ---- */
 
-/* A symbol stands for its usual code. */
-static const char *currency_of(struct cs_arena *arena, const struct cs_change_cost *cost)
+const char *cs_currency_of(struct cs_arena *arena, const struct cs_change_cost *cost)
 {
     static const char *const codes[][2] = {
         {"€", "EUR"}, {"Euro", "EUR"}, {"£", "GBP"}, {"$", "USD"}};
@@ -205,12 +204,12 @@ static bool check_amount(struct cs_arena *arena, struct cs_upgrade_recipes *reci
                          struct cs_given_text at, const struct cs_change_cost *cost,
                          struct cs_diags *diags)
 {
-    const char *currency = currency_of(arena, cost);
+    const char *currency = cs_currency_of(arena, cost);
     if (cs_has_multiplier(arena, cost)) {
         return refuse_at(diags, at, cost->text, "the amount in full, such as \"EUR 6,500\"", NULL);
     }
     const char *others = recipes->currency.text == NULL ? ""
-                                                        : currency_of(arena, &recipes->currency);
+                                                        : cs_currency_of(arena, &recipes->currency);
     if (others[0] == '\0') {
         recipes->currency = *cost;
     } else if (currency[0] != '\0' && !cs_same_name(currency, others)) {
@@ -284,6 +283,7 @@ static bool set_prices(struct cs_arena *arena, const struct cs_design *design,
                                                    .unpriced = quote.own == NULL ? it->purchases
                                                                                  : 0,
                                                    .cents = quote.cents};
+        recipes->list[i].bought_with = cs_bought_with(it, quote);
     }
     return true;
 }

@@ -52,6 +52,12 @@ struct cs_goal_standing {
                                    help; NULL */
 };
 
+/* Whether the goal is missed only where no server can help. */
+static inline bool cs_is_inevitable(const struct cs_goal_standing *standing)
+{
+    return standing->operators_lost != NULL && standing->n_missed_by == 1;
+}
+
 /* The shares of the plausible cases in which a design meets its goals, from 0 to 1. */
 struct cs_chances {
     const double *each; /* by goal; -1: nothing tests it, or its limit can't be judged */

@@ -3,49 +3,58 @@
 
 #include <string.h>
 
-#include "scenarios/reader/override.h"
+#include "scenarios/reader/json.h"
 #include "study/advice/prices.h"
 
 enum { REMEDIES_MOST = 256 };
 
-static bool is_exactly(struct cs_arena *arena, struct cs_changes changes, const char *const *sets,
-                       size_t count)
+/* Whether the changes make the `wanted` design, however they are spelled. */
+static bool lead_to(const struct cs_source *source, struct cs_changes changes,
+                    const struct cs_json_saved *wanted)
 {
-    bool same = changes.count == count;
-    for (size_t i = 0; same && i < count; i++) {
-        const char *wanted = cs_override_for_shell(arena, cs_change_text(arena, changes.list[i]));
-        same = false;
-        for (size_t k = 0; !same && k < count; k++) {
-            same = strcmp(wanted, cs_override_for_shell(arena, sets[k])) == 0;
-        }
-    }
-    return same;
+    struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
+    const struct cs_json_saved *tree = cs_source_tree(scratch, source, changes);
+    struct cs_json *json = cs_json_new(scratch);
+    const bool do_so = tree != NULL && wanted != NULL &&
+                       cJSON_Compare(cs_json_restore(json, tree, ""),
+                                     cs_json_restore(json, wanted, ""), false);
+    cs_json_free(json);
+    cs_arena_free(scratch);
+    return do_so;
 }
 
-static const char *price_by_names(struct cs_arena *arena, const struct cs_design *design,
-                                  const char *const *sets, size_t count)
+static const struct cs_price unknown = {.purchases = 1, .unpriced = 1};
+
+static struct cs_price price_of(struct cs_arena *arena, const struct cs_design *design,
+                                const struct cs_change_cost *like, int64_t cents)
+{
+    return (struct cs_price){
+        .purchases = 1, .cents = cents, .text = cs_design_price_text(arena, design, like, cents)};
+}
+
+static struct cs_price price_by_names(struct cs_arena *arena, const struct cs_design *design,
+                                      const struct cs_change *list, size_t count)
 {
     const struct cs_change_cost *cost = NULL;
     int64_t cents = 0;
     for (size_t i = 0; i < count; i++) {
-        const struct cs_change change = cs_change_of(arena, sets[i]);
-        const struct cs_candidate one = {.id = "", .changes = {&change, 1}};
-        cost = strcmp(change.value, "null") == 0 ? NULL : cs_cost_of(design, &one);
+        const struct cs_candidate one = {.id = "", .changes = {&list[i], 1}};
+        cost = strcmp(list[i].value, "null") == 0 ? NULL : cs_cost_of(design, &one);
         if (cost == NULL || cost->cents > INT64_MAX - cents) {
-            return NULL;
+            return unknown;
         }
         cents += cost->cents;
     }
-    return cost == NULL ? NULL : cs_design_price_text(arena, design, cost, cents);
+    return cost == NULL ? unknown : price_of(arena, design, cost, cents);
 }
 
-const char *cs_price_of_changes(struct cs_arena *arena, const struct cs_source *source,
-                                const struct cs_scenario *scenario, const char *const *sets,
-                                size_t count)
+struct cs_price cs_price_of_changes(struct cs_arena *arena, const struct cs_source *source,
+                                    const struct cs_scenario *scenario, const char *const *sets,
+                                    size_t count)
 {
     const struct cs_design *design = scenario->design;
     if (design->n_costs == 0 || count == 0) {
-        return NULL;
+        return unknown;
     }
     const struct cs_evidence evidence = {
         .arena = arena,
@@ -54,13 +63,19 @@ const char *cs_price_of_changes(struct cs_arena *arena, const struct cs_source *
         .review = cs_source_review(arena, source, CS_NO_CHANGES, NULL),
         .with_forbidden = true,
         .is_search = true};
+    struct cs_change *list = CS_NEW_ARRAY(arena, struct cs_change, count);
+    for (size_t i = 0; i < count; i++) {
+        list[i] = cs_change_of(arena, sets[i]);
+    }
+    const struct cs_json_saved *wanted = cs_source_tree(arena, source,
+                                                        (struct cs_changes){list, count});
     const struct cs_candidates found = cs_candidates_find(&evidence, REMEDIES_MOST);
     for (const struct cs_candidate *it = found.list; it < found.list + found.count; it++) {
         const struct cs_quote quote = cs_quote_of(design, NULL, 0, it);
         const struct cs_change_cost *cost = cs_quote_currency(quote, it);
-        if (cost != NULL && is_exactly(arena, it->changes, sets, count)) {
-            return cs_design_price_text(arena, design, cost, quote.cents);
+        if ((cost != NULL || it->purchases == 0) && lead_to(source, it->changes, wanted)) {
+            return cost == NULL ? (struct cs_price){0} : price_of(arena, design, cost, quote.cents);
         }
     }
-    return price_by_names(arena, design, sets, count);
+    return price_by_names(arena, design, list, count);
 }

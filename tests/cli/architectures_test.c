@@ -251,10 +251,8 @@ Test(architectures, assess_changes_it_if_nothing_else_meets_a_target)
 
 Test(architectures, assess_names_the_risk_of_a_pair_and_guesses_no_cost)
 {
-    expect(CLUSTER ASSESS "--target 'Log in=99.96%' --width 900 >o; cat o", 0,
-           "If nothing is bought yet, it needs 2 purchases in all; your architecture with SQL "
-           "Standard needs 5 "
-           "purchases.");
+    expect(CLUSTER ASSESS "--target 'Log in=99.96%' --width 900 >o; tr -s ' ' <o", 0,
+           "Standard 5 purchases 1 of 1\n Failover pair Express 2 purchases 1 of 1\n");
     expect("cat o", 0, "a network failure can make both servers lead");
 }
 
@@ -264,10 +262,10 @@ Test(architectures, assess_changes_it_if_that_is_cheaper)
            "[\"reachable\",\"failover-pair\",\"cheaper\",\"EUR 6,000\"]");
     expect(ASSESS MIRROR_ONLY
            "--price architecture:failover-pair=6000 --json | jq .architecture.headline",
-           0, "A failover pair (");
-    expect(ASSESS MIRROR_ONLY
-           "--price architecture:failover-pair=6000 --width 900 | grep '^A failover pair'",
-           0, "Moving to it needs EUR 6,000, instead of EUR 18,000.");
+           0, "A failover pair costs less.");
+    expect(ASSESS MIRROR_ONLY "--price architecture:failover-pair=6000 --width 900 | grep -A2 "
+                              "'From the present installation' | grep -o 'EUR [0-9,]*'",
+           0, "EUR 18,000\nEUR 6,000\n");
     expect(ASSESS MIRROR_ONLY "--price architecture:failover-pair=20000 " OTHER, 0,
            "[\"reachable\",\"availability-group\",\"unpriced\",null]");
 }

@@ -74,10 +74,9 @@ Test(costs_shown, no_purchase_is_promised_to_meet_a_target_that_some_runs_miss)
 
 Test(costs_shown, rivals_are_also_shown_with_the_free_setting_of_the_choice)
 {
-    expect(
-        "@ init design d.json --template xprotect --target 'Log in=99.95%' >o; @ compare d.json "
-        "--architectures --years 1000 --report r.md >o; grep '^| Log in, with the optional' r.md",
-        0, "(met in");
+    expect("@ init design d.json --template xprotect --target 'Log in=99.95%' >o; @ compare d.json "
+           "--architectures --years 1000 --report r.md >o; grep '^| With a free setting' r.md",
+           0, "| met in");
 }
 
 Test(costs_shown, hosts_and_recording_servers_are_equipment)
@@ -127,4 +126,59 @@ Test(costs_shown, a_planned_witness_that_moves_is_bought_once)
     expect(PORT "@ compare d.json --architectures --years 20 --json | jq -c '.architectures.ways[] "
                 "| select(.id == \"availability-group\") | [.improvements[].id, .cents]'",
            0, "[\"witness-place\",780000]");
+}
+
+#define OF_GROUP                                                                                   \
+    " --years 20 --json | jq -c '.architectures.ways[] | select(.id == \"availability-group\") | " \
+    "[.improvements[].id, .cents]'"
+
+Test(costs_shown, the_price_shown_is_enough_as_a_budget)
+{
+    expect(PORT "@ compare d.json --architectures --budget 7800" OF_GROUP, 0,
+           "[\"witness-place\",780000]");
+}
+
+Test(costs_shown, a_move_with_a_price_of_its_own_is_paid)
+{
+    expect(PORT "@ compare d.json --architectures --price witness-place=800" OF_GROUP, 0,
+           "[\"witness-place\",860000]");
+}
+
+Test(costs_shown, a_symbol_is_the_same_currency_as_its_code)
+{
+    expect(
+        EASY_TARGET
+        "jq '.Costs = {\"shared-storage\": \"EUR 9000\", \"heartbeat-network\": \"EUR 400\"}' "
+        "a.json >c.json; @ init design --template failover-pair --target 'Log in=99%' | jq '.Costs "
+        "= {\"failover-licence\": \"30000 €\"}' >b.json; @ compare c.json b.json --years 500",
+        0, "Choose design A");
+}
+
+#define MUSEUM                                                                                     \
+    "@ init design --template xprotect --rooms 2 --witness-in B --control-room A --target 'Log "   \
+    "in=99.97%' --target 'Log in=room 10m' | jq '.Costs = ({node: 8500, \"shared-storage\": "      \
+    "16000, mirror: 21000, \"mirror-witness\": 900, witness: 900, \"heartbeat-network\": 450, "    \
+    "\"hypervisor-ha\": 3000, \"failover-licence\": 5200, \"sql-licence:Standard\": 3800, "        \
+    "\"sql-licence:Enterprise\": 28000} | map_values(tostring))' >d.json; "
+
+Test(costs_shown, a_target_that_no_server_can_meet_buys_nothing)
+{
+    expect(MUSEUM
+           "@ compare d.json --architectures --json >r.json; jq .architectures.choice r.json",
+           0, "failover-pair");
+    expect("@ assess d.json --json | jq .architecture.id", 0, "failover-pair");
+    expect(
+        "jq -c '.. | objects | select(.id == \"withFreeSetting\").cells | map(. != \"\")' r.json",
+        0, "[false,false,true,false,true]");
+    expect("jq '.architectures.ways[] | select(.present).cents' r.json", 0, "5155000");
+}
+
+Test(costs_shown, a_free_variant_that_meets_the_same_targets_is_named)
+{
+    expect("@ init design d.json --template xprotect --storage iscsi --target 'Log in=99.95%' "
+           "--target 'Log in=server 3m' >o; @ compare d.json --set Costs.controller=4200 --with "
+           "'Storage.Controllers=[A,B]' --with Monitoring.Action=Restart --years 2000 --width 900 "
+           "| tee o",
+           0, "C costs less, and meets the same targets");
+    expect("grep '^ *C: ' o", 0, "Missed: Log in, outages up to 3 min (server failure)\n");
 }

@@ -246,7 +246,7 @@ Test(first_reading, each_of_several_designs_has_a_verdict_on_all_its_targets)
 {
     expect(SERVER "@ compare d.json --with Monitoring.Action=Restart --with "
                   "Failures.SitePower.Every=5y --years 100" WIDE
-                  " | grep -c '^  [ABC]: .*targets missed$'",
+                  " | grep -c '^  [ABC]: .*Missed: .*Recording'",
            0, "3\n");
 }
 
@@ -514,4 +514,12 @@ Test(first_reading, the_better_design_can_still_miss_its_targets)
     expect(SERVER "@ compare d.json --with 'Failures.ServiceHang.Every=exponential(99y)' "
                   "--years 200" WIDE "; true",
            0, "It still misses both targets.");
+}
+
+Test(first_reading, a_lost_workstation_shares_no_row_with_one_that_works)
+{
+    expect("@ init design d.json --template xprotect --sites 2 --witness-in B --control-room A,B "
+           ">o; @ run d.json --fault 'FailDomain Site B' --runs 1" WIDE
+           " | grep '^  Live and playback at OPS1'",
+           0, "stops after 3 h");
 }

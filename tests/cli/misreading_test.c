@@ -66,9 +66,8 @@ Test(misreading, a_choice_names_its_target_and_what_breaks_a_tie)
         "-e 'wins a tie' -e 'Target: Log in (30 min' -e 'Times are for log-in at'",
         "wins a tie\nTarget: Log in (30 min\nTimes are for log-in at\n");
     expect("@ assess d.json --years 100 --forbid shared-storage --report r.md " FIND
-           "-e 'as well or better' -e 'because Milestone documents it' -e 'A failover pair (SQL "
-           "Standard'",
-           "A failover pair (SQL Standard\nbecause Milestone documents it\n");
+           "-e 'does better' -e 'because Milestone documents it' -e 'Failover pair | Standard'",
+           "Failover pair | Standard\nbecause Milestone documents it\n");
 }
 
 Test(misreading, misses_by_overlaps_are_counted_apart)

@@ -209,9 +209,10 @@ Test(one_answer, a_step_is_credited_with_its_own_gain)
 Test(one_answer, rebuilt_nodes_keep_their_dns_servers)
 {
     expect("@ init design d.json --template xprotect --nodes A,B,C --target 'Log in=99%' >o; @ "
-           "compare d.json --architectures --years 20 --save-designs w >o; jq -c "
-           "'[.Networks[0].Interfaces[] | has(\"PrimaryDNS\")]' w/cluster.json",
-           0, "[true,true]");
+           "compare d.json --set 'Networks[0].Interfaces[1].PrimaryDNS=192.168.10.3' "
+           "--architectures --years 20 --save-designs w >o; jq -r "
+           "'.Networks[0].Interfaces[].PrimaryDNS' w/cluster.json",
+           0, "192.168.10.2\n192.168.10.3\n");
 }
 
 Test(one_answer, an_unknown_fault_of_a_known_part_gets_a_suggestion)

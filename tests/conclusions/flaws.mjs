@@ -90,7 +90,8 @@ export const FLAWS = [
     },
     {
         name: 'the witness beside a node',
-        fits: options => isCluster(options) && isSpread(options),
+        // Beside a recovery site, the witness belongs in the main site (A66).
+        fits: options => isCluster(options) && isSpread(options) && !options['recovery-site'],
         // With the only array in that place, too, moving the witness would not help.
         options: { 'witness': 'file-share', 'witness-in': 'A', 'no-mirror': false },
         checks: ['CHK-DOMAIN-WITNESS'],

@@ -530,11 +530,13 @@ Test(sizing, values_of_a_sweep_stand_to_scale)
         const char *values[4];
         double part; /* of the way from the first to the last, at which the second stands */
         bool is_log;
-    } rows[] = {{{"10", "20", "30", "50"}, 0.25, false},
-                {{"1", "10", "100", "1000"}, 1.0 / 3, true},
-                {{"1ms", "10ms", "100ms", "1000ms"}, 1.0 / 3, true},
-                {{"-1", "2", "3", "100"}, 3.0 / 101, false},
-                {{"disk", "share", "cloud", "none"}, 1.0 / 3, false}};
+        const char *labels[4]; /* if they aren't the values */
+    } rows[] = {
+        {{"10", "20", "30", "50"}, 0.25, false, {NULL}},
+        {{"1", "10", "100", "1000"}, 1.0 / 3, true, {NULL}},
+        {{"1m", "10m", "100m", "1000m"}, 1.0 / 3, true, {"1 min", "10 min", NULL, "1000 min"}},
+        {{"-1", "2", "3", "100"}, 3.0 / 101, false, {NULL}},
+        {{"disk", "share", "cloud", "none"}, 1.0 / 3, false, {NULL}}};
     for (size_t i = 0; i < CS_LEN(rows); i++) {
         struct cs_arena *arena = cs_arena_new(ARENA);
         struct cs_sizing_sweep *sweep = made_sweep(arena, &made_usual, 4, 0);
@@ -546,9 +548,10 @@ Test(sizing, values_of_a_sweep_stand_to_scale)
         const struct cs_sizing_picture picture = {CS_DRAWING_CURVE, &result, &cover, ""};
         struct cs_text svg = {0};
         cs_sizing_picture_svg(arena, &picture, false, &svg);
-        double first = place_below(svg.bytes, rows[i].values[0]);
-        double second = place_below(svg.bytes, rows[i].values[1]);
-        double last = place_below(svg.bytes, rows[i].values[3]);
+        const char *const *labels = rows[i].labels[0] != NULL ? rows[i].labels : rows[i].values;
+        double first = place_below(svg.bytes, labels[0]);
+        double second = place_below(svg.bytes, labels[1]);
+        double last = place_below(svg.bytes, labels[3]);
         double part = (second - first) / (last - first);
         cr_expect(fabs(part - rows[i].part) < 0.01, "%s at %g", rows[i].values[1], part);
         cr_expect_eq(strstr(svg.bytes, "logarithmic") != NULL, rows[i].is_log);

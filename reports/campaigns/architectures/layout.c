@@ -88,7 +88,8 @@ void cs_tell_way_summary(struct cs_document *document,
                          const struct cs_sizing_comparison *comparison)
 {
     static const enum cs_way_aspect outages[] = {CS_ASPECT_TARGETS, CS_ASPECT_DOWNTIME,
-                                                 CS_ASPECT_RANGE, CS_ASPECT_PATCHING};
+                                                 CS_ASPECT_RANGE, CS_ASPECT_RESERVE,
+                                                 CS_ASPECT_PATCHING};
     static const enum cs_way_aspect costs[] = {CS_ASPECT_PRICE, CS_ASPECT_COUNT, CS_ASPECT_EDITION,
                                                CS_ASPECT_CAUSE};
     const struct cs_architectures *all = comparison->architectures;
@@ -137,19 +138,13 @@ static void tell_reserves(struct cs_document *document, const struct cs_architec
     if (!has_any) {
         return;
     }
-    cs_tell_cell(document,
-                 CS_SAID(document, CS_T_WAYS_WITH_OPTIONAL,
-                         {"name", cs_service_label(document, all->choice->service->subject)}));
+    cs_tell_cell(document, cs_doc_fixed(document, CS_T_WAYS_ROW_RESERVE));
     for (size_t i = 0; (way = cs_way_shown(all, i)) != NULL; i++) {
-        cs_tell_cell(
-            document,
-            way->reserve_chance == 0
-                ? ""
-                : cs_say_with(document,
-                              cs_say_roughly(document->arena,
-                                             way->service->downtime_us.value - way->reserve_us),
-                              CS_SAID(document, CS_T_WAYS_MET_IN,
-                                      {"cases", cs_say_cases(document, way->reserve_chance)})));
+        cs_tell_cell(document,
+                     way->reserve_chance == 0
+                         ? ""
+                         : CS_SAID(document, CS_T_WAYS_MET_IN,
+                                   {"cases", cs_say_cases(document, way->reserve_chance)}));
     }
 }
 
@@ -240,7 +235,7 @@ static const char *say_misses(const struct cs_document *words, const struct cs_w
 }
 
 static void tell_way(struct cs_document *document, const struct cs_architectures *all,
-                     const struct cs_way *way)
+                     const struct cs_way *way, bool in_full)
 {
     enum { CAUSES = 3 };
     const char *causes = NULL, *points = NULL;
@@ -256,12 +251,15 @@ static void tell_way(struct cs_document *document, const struct cs_architectures
     cs_doc_heading(document, cs_doc_fixed(document, way->type->title));
     cs_doc_text(document, CS_INK_PLAIN, cs_say_way_description(document, way));
     cs_doc_facts(document);
-    cs_doc_fact(document, CS_T_WAYS_CAUSES, causes);
-    cs_doc_fact(document, CS_T_WAYS_ROW_POINTS, points);
+    if (in_full) { /* else the tables have the gist */
+        cs_doc_fact(document, CS_T_WAYS_CAUSES, causes);
+        cs_doc_fact(document, CS_T_WAYS_ROW_POINTS, points);
+    }
     cs_doc_fact(document, CS_T_WAYS_MISSED_AFTER, say_misses(document, way, all->n_goals));
     if (way != all->choice) {
         tell_needs(document, all, way);
     }
+    (void)cs_doc_drop_if_empty(document);
 }
 
 void cs_tell_way_failures(struct cs_document *document, const struct cs_architectures *all)
@@ -307,7 +305,8 @@ void cs_tell_ways(struct cs_document *document, const struct cs_sizing_compariso
     cs_doc_section(document, "ways", CS_T_WAYS_EACH);
     cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_WAYS_FAIRNESS));
     for (size_t i = 0; i < all->n_ways; i++) {
-        tell_way(document, all, &all->ways[i]);
+        tell_way(document, all, &all->ways[i],
+                 is_terminal || cs_has_appendix(document->cover) || &all->ways[i] == all->choice);
         if (is_terminal) {
             tell_commands(document, comparison, &all->ways[i]);
         }

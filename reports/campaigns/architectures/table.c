@@ -86,6 +86,19 @@ static const char *downtime(struct cell it)
     return cs_service_downtime(it.words, it.way->service);
 }
 
+static const char *with_reserve(struct cell it)
+{
+    bool counts = false;
+    for (const struct cs_way *way = it.all->ways; way < it.all->ways + it.all->n_ways; way++) {
+        counts |= way->reserve_chance > 0 ||
+                  (way->reserve != NULL && it.all->reason != CS_CHOICE_PRICE);
+    }
+    return !counts ? NULL
+           : it.way->reserve == NULL
+               ? ""
+               : say_time(it.words, it.way->service->downtime_us.value - it.way->reserve_us);
+}
+
 static const char *range(struct cell it)
 {
     const char *text = cs_say_plausible(it.words, it.way->service);
@@ -220,7 +233,8 @@ struct cs_way_cell cs_way_cell(const struct cs_document *words, const struct cs_
         [CS_ASPECT_EDITION] = {"edition", CS_T_SQL_SERVER, edition},
         [CS_ASPECT_PURCHASES] = {"purchases", CS_T_WAYS_ROW_BUY, purchases},
         [CS_ASPECT_CHANGES] = {"changes", CS_T_WAYS_IMPROVEMENTS, changes},
-        [CS_ASPECT_VENDOR] = {"documented", CS_T_WAYS_ROW_VENDOR, vendor}};
+        [CS_ASPECT_VENDOR] = {"documented", CS_T_WAYS_ROW_VENDOR, vendor},
+        [CS_ASPECT_RESERVE] = {"withFreeSetting", CS_T_WAYS_ROW_RESERVE, with_reserve}};
     const bool is_included = aspect == CS_ASPECT_PATCHING && way->service->planned_outages > 0;
     return (struct cs_way_cell){
         aspects[aspect].id,

@@ -25,6 +25,7 @@ enum cs_way_aspect {
     CS_ASPECT_PURCHASES,
     CS_ASPECT_CHANGES,
     CS_ASPECT_VENDOR,
+    CS_ASPECT_RESERVE, /* downtime with the best free setting, where the choice counts that */
     CS_WAY_ASPECTS
 };
 

@@ -31,11 +31,22 @@ static void tell_facts(struct cs_document *document, const struct cs_comparison_
     cs_tell_optional(document, CS_INK_FAINT, summary->facts_left_out);
 }
 
-/* Counts of different targets can't be compared. */
+/* The targets that the design misses, or else their count. */
 static const char *say_targets(const struct cs_document *words, const struct cs_sizing *first,
                                const struct cs_sizing *own)
 {
-    const char *score = cs_say_score(words, own);
+    const struct cs_target_rows rows = cs_select_targets(
+        words, (const struct cs_sizing *[]){own, own}, CS_SIZING_AVAILABILITY);
+    struct cs_short_list missed = {0};
+    for (const struct cs_target_row *it = rows.list; it < rows.list + rows.count; it++) {
+        if (it->standings[0] == CS_STANDING_MISSED && !it->is_by_overlaps[0]) {
+            cs_short_list_add(words, &missed, cs_join(words, it->name, ", ", it->target));
+        }
+    }
+    const char *score = missed.count == 0 || rows.left_out != NULL
+                            ? cs_say_score(words, own)
+                            : cs_join(words, cs_doc_fixed(words, CS_T_MISSED), ": ",
+                                      cs_short_list_text(words, &missed));
     return score[0] == '\0' || cs_have_same_targets(words, first, own)
                ? score
                : CS_SAID(words, CS_T_FRONT_OTHER_TARGETS, {"text", score});
@@ -48,7 +59,7 @@ static void tell_designs(struct cs_document *document, const struct cs_compariso
         {summary->name, CS_ALIGN_START, 3},
         {CS_SAID(document, CS_T_FRONT_AGAINST, {"letter", summary->pair.letters[0]}), CS_ALIGN_END,
          0},
-        {cs_doc_fixed(document, CS_T_TARGETS), CS_ALIGN_START, 0}};
+        {cs_doc_fixed(document, CS_T_TARGETS), CS_ALIGN_START, 7}};
     const struct cs_sizing *const *designs = summary->comparison->designs;
     bool targets = false;
     double most = 1;
@@ -146,6 +157,7 @@ static void tell_services(struct cs_document *document, const struct cs_comparis
     cs_doc_legend(document, CS_SAID(document, CS_T_FRONT_DOTS, {"one", pair->letters[0]},
                                     {"other", pair->letters[1]}));
     cs_tell_optional(document, CS_INK_FAINT, summary->not_compared);
+    cs_tell_target_rows(document, &summary->targets, summary->pair.letters);
 }
 
 static void tell_causes(struct cs_document *document, const struct cs_comparison_summary *summary)
@@ -225,7 +237,6 @@ void cs_tell_comparison_summary(struct cs_document *document,
         }
     }
     (summary->n_designs > 2 ? tell_designs : tell_services)(document, summary);
-    cs_tell_target_rows(document, &summary->targets, summary->pair.letters);
     if (summary->n_recommendations > 0) {
         cs_doc_section(document, "advice", CS_T_RECOMMENDATIONS);
         cs_tell_recommendations(document, summary);

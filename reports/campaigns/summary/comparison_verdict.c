@@ -201,43 +201,38 @@ static const char *say_effect(const struct cs_document *words, const struct cs_p
                    {"high", said.high}, {"level", cs_say_level(words, pair->designs[0])});
 }
 
-/* Amounts in two currencies can't be compared. NULL is no cost. */
+/* An amount without a currency has that of the other. */
 static bool have_one_currency(const char *one, const char *other)
 {
-    static const char figures[] = "0123456789,. ";
-    while (one != NULL && other != NULL) {
-        one += strspn(one, figures);
-        other += strspn(other, figures);
-        if (*one != *other || *one == '\0') {
-            return *one == *other;
-        }
-        one++;
-        other++;
-    }
-    return true;
+    return one == NULL || other == NULL || one[0] == '\0' || other[0] == '\0' ||
+           cs_same_name(one, other);
 }
 
 /* Whatever the missing prices are. */
 static bool costs_less(const struct cs_sizing_comparison *comparison, size_t one, size_t other)
 {
     if (comparison->extras == NULL) {
-        const char *added = comparison->prices == NULL ? NULL : comparison->prices[other];
-        return one == 0 && added != NULL && strpbrk(added, "123456789") != NULL;
+        const struct cs_price *added = comparison->prices;
+        return added != NULL && added[one].unpriced == 0 && added[one].cents < added[other].cents;
     }
     const struct cs_price *own = &comparison->extras[one].price;
     const struct cs_price *rival = &comparison->extras[other].price;
     return own->unpriced == 0 && own->cents < rival->cents + rival->unpriced &&
-           have_one_currency(own->text, rival->text);
+           have_one_currency(own->currency, rival->currency);
 }
 
-/* The cheapest design that has the targets of `choice` and none below `standing`; else `choice`. */
+/* The cheapest design that has the targets of `choice` and none below `standing`; else `choice`. If
+ * they may be uncertain, it is enough to gain the same targets over A. */
 static size_t find_cheapest(const struct cs_document *words,
                             const struct cs_sizing_comparison *comparison, size_t choice,
                             enum cs_sizing_standing standing)
 {
     for (size_t i = 0; choice != SIZE_MAX && i < comparison->n_designs; i++) {
+        const bool gains_as_much = standing == CS_STANDING_MET_UNCERTAIN &&
+                                   cs_design_wins(comparison, i, 0, CS_SIZING_AVAILABILITY) &&
+                                   !cs_design_wins(comparison, choice, i, CS_SIZING_AVAILABILITY);
         if (costs_less(comparison, i, choice) &&
-            cs_meets_all_targets(comparison->designs[i], standing) &&
+            (gains_as_much || cs_meets_all_targets(comparison->designs[i], standing)) &&
             cs_have_same_targets(words, comparison->designs[i], comparison->designs[choice])) {
             choice = i;
         }
@@ -298,16 +293,17 @@ static const char *add_prices(const struct cs_document *words,
                               const struct cs_comparison_summary *summary, const char *note)
 {
     enum { MOST = 3 };
-    const char *const *prices = summary->comparison->prices;
+    const struct cs_price *prices = summary->comparison->prices;
     size_t told = 0;
     for (size_t i = 0; prices != NULL && i < summary->n_designs && told < MOST; i++) {
         const struct cs_design_row *row = &summary->designs[i];
-        if (prices[row->design] == NULL) {
+        if (prices[row->design].text == NULL) {
             continue;
         }
         const char *price = CS_SAID(
             words, row->means == CS_MEANS_LESS ? CS_T_SIZE_PRICE_SAVES : CS_T_SIZE_PRICE_ONLY,
-            {"letter", cs_design_letter(words->arena, row->design)}, {"price", prices[row->design]},
+            {"letter", cs_design_letter(words->arena, row->design)},
+            {"price", prices[row->design].text},
             {"name", cs_service_label(words, row->service->subject)},
             {"span", row->means != CS_MEANS_LESS
                          ? ""

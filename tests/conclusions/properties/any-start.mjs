@@ -83,7 +83,7 @@ function comparisonsOf({ options, targets, design }, budget) {
 
 /** @type {Check} */
 function everyDraftHasTheSameWays(sample, expect) {
-    const budget = sample.random.inTurn([0, 30000]);
+    const budget = sample.random.inTurn([0, 0, 30000, 0, 30000]);
     const [first, ...others] = isXProtect(sample.options) ? comparisonsOf(sample, budget) : [];
     for (const other of others) {
         const [one, two] = [first.architectures, other.architectures];

@@ -66,15 +66,17 @@ function namesAndOrder({ design }, expect) {
     });
     sameFigures(design, variant, renamed, expect);
     // Names seed the random durations, so only what lasts can be compared.
-    /** @type {(weakPoints: Json) => string[]} */
-    const lasting = weakPoints => weakPoints.failures.flatMap((/** @type {Json} */ failure) =>
-        failure.outages.filter((/** @type {Json} */ outage) => outage.ongoing)
+    /** @type {(weakPoints: Json, least: number) => string[]} */
+    const lasting = (weakPoints, least) => weakPoints.failures.flatMap((/** @type {Json} */ failure) =>
+        failure.outages.filter((/** @type {Json} */ it) => it.ongoing || it.longest_us > least * it.until_us)
             .map((/** @type {Json} */ outage) => `${failure.name} stops ${outage.service}`));
     const results = [design.weakPoints(), variant.weakPoints()];
     // The order decides which recording servers stand for the others.
-    const before = lasting(results[0]).map(renamed).map(anyRecorder);
-    const after = lasting(results[1]).map(anyRecorder);
-    const odd = [...before, ...after].filter(text => before.includes(text) !== after.includes(text));
+    const before = (least = 1) => lasting(results[0], least).map(renamed).map(anyRecorder);
+    const after = (least = 1) => lasting(results[1], least).map(anyRecorder);
+    // An operator's answer to an alert can come shortly before the end of a run, or after it.
+    const long = [before(0.6), after(0.6)];
+    const odd = [...before(), ...after()].filter(text => !long.every(list => list.includes(text)));
     expect(odd.length === 0, `only in one of them: ${odd.slice(0, 3).join('; ')}`, ...results);
 }
 
