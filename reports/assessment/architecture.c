@@ -13,7 +13,10 @@ const char *cs_say_other_architecture(const struct cs_document *words,
                                                                          : CS_T_WAYS_OTHER_CLOSER;
     return cs_doc_sentence(
         words,
-        CS_SAID(words, text, {"name", cs_doc_fixed(words, other->way.type->name)},
+        CS_SAID(words, text,
+                {"name", cs_doc_fixed(words, other->way.type == other->present.type
+                                                 ? CS_T_WAYS_SIMPLER
+                                                 : other->way.type->name)},
                 {"condition", other->is_installed ? "" : cs_doc_fixed(words, CS_T_WAYS_IF_NEW)}));
 }
 

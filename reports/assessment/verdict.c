@@ -153,7 +153,8 @@ static const char *say_outlook(const struct cs_assessment_summary *summary)
     if (cs_leaves_cameras_dark(assessment->after.combination->standings, assessment->n_goals)) {
         return cs_doc_fixed(words, CS_T_WEAK_SOME_DARK);
     }
-    if (assessment->verdict == CS_ASSESS_UNDECIDED) {
+    if (assessment->verdict == CS_ASSESS_UNDECIDED &&
+        cs_count_goals(assessment, assessment->after.combination, CS_TARGET_UNDECIDED) > 0) {
         return cs_doc_fixed(words, cs_is_loss_unknown(summary->goals.list, CS_AFTER)
                                        ? CS_T_ASSESS_NO_BACKUPS
                                        : CS_T_ASSESS_MORE_YEARS);

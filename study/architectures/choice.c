@@ -23,22 +23,27 @@ bool cs_has_deciding_goal(const struct cs_goals *goals)
     return has;
 }
 
-static int fault_of(enum cs_target_result result)
+/* A way must not escape a limit for hosts by having none. */
+static int fault_of(const struct cs_goal *goal, enum cs_target_result result)
 {
-    return result == CS_TARGET_MISSED      ? CS_FAULT_MISSED
-           : result == CS_TARGET_UNDECIDED ? CS_FAULT_UNDECIDED
-                                           : 0;
+    const bool escapes = result == CS_TARGET_NONE && goal->given == CS_AFTER_HOST;
+    return result == CS_TARGET_MISSED                 ? CS_FAULT_MISSED
+           : result == CS_TARGET_UNDECIDED || escapes ? CS_FAULT_UNDECIDED
+                                                      : 0;
 }
 
 struct cs_way_score cs_score_of(const struct cs_goals *goals,
                                 const struct cs_goal_standing *standings)
 {
-    struct cs_way_score score = {0, cs_has_deciding_goal(goals)};
+    struct cs_way_score score = {0, true};
+    bool meets_any = false;
     for (size_t g = 0; g < goals->count; g++) {
-        const int fault = fault_of(standings[g].result);
+        const int fault = fault_of(&goals->list[g], standings[g].result);
+        meets_any = meets_any || (standings[g].result == CS_TARGET_MET && is_deciding(goals, g));
         score.faults += fault;
         score.is_settled = score.is_settled && (fault == 0 || !is_deciding(goals, g));
     }
+    score.is_settled = score.is_settled && meets_any;
     return score;
 }
 
@@ -75,16 +80,18 @@ static struct rank rank_of(const struct cs_contender *it, const bool *decides, s
         const bool is_yearly = goals->list[g].kind == CS_GOAL_AVAILABILITY;
         const int misses = i == AS_SIMULATED ? types_missed(standing)
                                              : cs_misses_in(&it->cases, g, i);
-        const int fault = i == AS_SIMULATED ? fault_of(standing->result)
+        const int usual = fault_of(&goals->list[g], standing->result);
+        const bool counts = decides[g] && (usual > 0 || standing->result != CS_TARGET_NONE);
+        const int fault = i == AS_SIMULATED ? usual
                           : misses > 0      ? CS_FAULT_MISSED
-                                            : !is_yearly && standing->result == CS_TARGET_UNDECIDED;
+                                            : !is_yearly && usual == CS_FAULT_UNDECIDED;
         rank.types += is_yearly ? 0 : misses;
         rank.score.faults += fault;
-        deciding += decides[g];
-        met += decides[g] && fault == 0;
-        rank.usual.faults += fault_of(standing->result);
-        usually_met += decides[g] && fault_of(standing->result) == 0;
-        inevitable += decides[g] && cs_is_inevitable(standing);
+        deciding += counts;
+        met += counts && fault == 0;
+        rank.usual.faults += usual;
+        usually_met += counts && usual == 0;
+        inevitable += counts && cs_is_inevitable(standing);
     }
     rank.usual.is_settled = deciding > 0 && usually_met == deciding;
     rank.score.is_settled = deciding > 0 && met == deciding;

@@ -25,7 +25,7 @@ enum { CS_FAULT_UNDECIDED = 1, CS_FAULT_MISSED = 2 };
 /* How well a design does for the targets. */
 struct cs_way_score {
     int faults;      /* the sum over all goals */
-    bool is_settled; /* there are deciding goals, and it meets them all */
+    bool is_settled; /* it meets a deciding goal, and has no fault in any */
 };
 
 struct cs_way_score cs_score_of(const struct cs_goals *goals,

@@ -205,7 +205,7 @@ static bool search_in(struct finding *f, struct cs_found_way *it)
         return true;
     }
     struct cs_search *search = begin_search(f, it);
-    f->n_searched++;
+    f->n_searched += it->built.way.type != f->ways->present->built.way.type;
     const struct cs_screened *hope = cs_search_hope(search);
     if (hope == NULL || !has_chance(f, it, hope->combination)) {
         return hope != NULL;
@@ -420,12 +420,13 @@ static void find_reserve(const struct finding *f, struct cs_found_way *it)
 }
 
 /* A way has a setting only if it needs it, and must not win plausible cases by that. So its equals
- * contend with that setting, too. False when the user interrupted it. */
+ * contend with that setting, too, as do ways that are ranked by downtime. False when the user
+ * interrupted it. */
 static bool share_settings(const struct finding *f, struct cs_found_way *it)
 {
     struct cs_way *way = &it->built.way;
     const int faults = cs_score_of(f->goals, way->standings).faults;
-    bool is_shared = false;
+    bool is_shared = way->reserve != NULL && !cs_score_of(f->goals, way->standings).is_settled;
     for (size_t i = 0; way->reserve != NULL && i < f->ways->count; i++) {
         const struct cs_way *other = &f->ways->found[i].built.way;
         is_shared |= has_improvement(other, way->reserve) &&
@@ -439,7 +440,11 @@ static bool share_settings(const struct finding *f, struct cs_found_way *it)
     if (equal != NULL) {
         contend_with(f, it, equal->evaluation);
         way->reserve_us = way->service->downtime_us.value - it->service->downtime_us.value;
-        way->reserve_chance = cs_chances_of(f->arena, &it->cases).all;
+        way->reserve_chance = f->goals->count == 0 ||
+                                      cs_count_standings(way->standings, f->goals->count,
+                                                         CS_TARGET_NONE) > 0
+                                  ? 0
+                                  : cs_chances_of(f->arena, &it->cases).all;
     }
     return equal != NULL;
 }

@@ -234,3 +234,18 @@ Test(one_answer, the_first_screen_of_a_campaign_has_the_lost_data)
     expect("@ init design d.json --template failover-pair >o; @ campaign d.json --years 500", 0,
            "Data loss by restores and split brain: on average");
 }
+
+Test(one_answer, no_architecture_wins_because_its_target_is_not_tested)
+{
+    expect("@ init design d.json --template xprotect --hosts 2 --hypervisor-ha --target 'Log "
+           "in=host 5m' >o; @ compare d.json --architectures --years 20 | tee o",
+           0, "Stay with a cluster");
+    expect("grep -m1 'One server' o", 0, "0 of 1, 1 not tested");
+}
+
+Test(one_answer, more_years_do_not_decide_a_target_that_nothing_tests)
+{
+    expect("@ init design d.json --template xprotect --target 'Log in=room 5m' >o; @ assess d.json "
+           "--years 20 >o; grep 'could be tested' o && ! grep 'More simulated' o",
+           0, "No target");
+}

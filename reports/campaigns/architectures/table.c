@@ -198,18 +198,20 @@ static const char *targets(struct cell it)
     size_t all = it.all->n_goals;
     size_t met = cs_count_standings(it.way->standings, all, CS_TARGET_MET);
     size_t open = cs_count_standings(it.way->standings, all, CS_TARGET_UNDECIDED);
+    size_t untested = cs_count_standings(it.way->standings, all, CS_TARGET_NONE);
     bool is_manual = false;
     for (const struct cs_goal_standing *s = it.way->standings; s < it.way->standings + all; s++) {
         is_manual = is_manual || (s->result == CS_TARGET_MET && s->all.tasks != 0);
     }
     return all == 0 ? NULL
                     : CS_SAID(it.words,
-                              open > 0    ? CS_T_WAYS_OF_OPEN
-                              : is_manual ? CS_T_WAYS_OF_MANUAL
-                                          : CS_T_WAYS_OF,
+                              open > 0       ? CS_T_WAYS_OF_OPEN
+                              : is_manual    ? CS_T_WAYS_OF_MANUAL
+                              : untested > 0 ? CS_T_WAYS_OF_UNTESTED
+                                             : CS_T_WAYS_OF,
                               {"count", cs_doc_number(it.words, met)},
                               {"all", cs_doc_number(it.words, all)},
-                              {"open", cs_doc_number(it.words, open)});
+                              {"open", cs_doc_number(it.words, open > 0 ? open : untested)});
 }
 
 struct cs_way_cell cs_way_cell(const struct cs_document *words, const struct cs_architectures *all,

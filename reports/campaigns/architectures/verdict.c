@@ -161,8 +161,9 @@ const char *cs_say_way_rival(const struct cs_document *words, const struct cs_wa
 const char *cs_say_way_chances(const struct cs_document *words, const struct cs_way *way,
                                size_t n_goals)
 {
-    return cs_count_standings(way->standings, n_goals, CS_TARGET_MISSED) > 0 || n_goals == 0 ||
-                   way->chances.all >= CS_NEARLY_ALL
+    return cs_count_standings(way->standings, n_goals, CS_TARGET_MISSED) > 0 ||
+                   cs_count_standings(way->standings, n_goals, CS_TARGET_NONE) > 0 ||
+                   n_goals == 0 || way->chances.all >= CS_NEARLY_ALL
                ? NULL
                : CS_SAID(words, CS_T_WAYS_MEETS_IN, {"count", cs_doc_number(words, n_goals)},
                          {"cases", cs_say_cases(words, way->chances.all)});

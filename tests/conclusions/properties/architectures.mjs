@@ -149,12 +149,22 @@ function choiceIsTheBest(sample, expect) {
     /** @param {Json} way */
     const faults = way => /** @type {Json[]} */ (way.targets)
         .reduce((sum, { result }) => sum + ['undecided', 'missed'].indexOf(result) + 1, 0);
+    /** @param {Json} way */
+    const met = way => /** @type {Json[]} */ (way.targets).filter(({ result }) => result === 'met').length;
+    // A missing price counts as the median of the others.
+    const prices = Object.values(sample.design.content().Costs ?? {})
+        .map(price => 100 * Number(`${price}`.replace(/\D/g, ''))).sort((a, b) => a - b);
+    /** @param {Json} way */
+    const cost = way => way.cents + way.unpriced * (prices[prices.length >> 1] ?? 1);
     const ways = waysOf(sample);
     for (const way of ways) {
         const { choice, reason } = compared(sample).architectures;
         const chosen = ways.find(({ id }) => id === choice);
-        const isCheaper = (way.unpriced - chosen.unpriced || way.cents - chosen.cents) < 0;
-        expect(faults(way) >= faults(chosen) && !(reason === 'price' && faults(way) === 0 && isCheaper),
+        // A target that isn't tested is no fault, but it isn't met either.
+        const gains = [faults(chosen) - faults(way), met(way) - met(chosen)];
+        const isBetter = faults(way) < faults(chosen) || (faults(way) === 0 && met(way) > met(chosen));
+        const isCheaper = reason === 'price' && faults(way) === 0 && cost(way) < cost(chosen);
+        expect(gains.some(gain => gain < 0) || !(isBetter || isCheaper),
             `${way.id} beats the choice, ${choice}`, compared(sample));
     }
 }
