@@ -80,7 +80,8 @@ const CHANGES = [
     ['Camera network', 'Separate', /^(Networks.Cameras|XProtect.CameraNetwork)$/],
     ['Monitoring of hung services', 'Alert', /^Monitoring$/],
     ['Template', 'Two sites',
-        /^Quorum|Disks.Quorum$|Cluster Disk 1$|Public|Heartbeat$|^Groups.*Resources|FaultDomains?$|Mirror$/],
+        new RegExp('^Quorum|Disks.Quorum$|Cluster Disk 1$|Public|Heartbeat$|^Groups.*Resources|FaultDomains?$|'
+            + 'Mirror$|^Computers.(REC2|FOREC1|OPS1|ADM1).(Network|Address)$')],
 ];
 
 test('each field changes only what it names, and the design has no errors then', () =>
