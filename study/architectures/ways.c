@@ -425,12 +425,12 @@ static void find_reserve(const struct finding *f, struct cs_found_way *it)
 static bool share_settings(const struct finding *f, struct cs_found_way *it)
 {
     struct cs_way *way = &it->built.way;
-    const int faults = cs_score_of(f->goals, way->standings).faults;
-    bool is_shared = way->reserve != NULL && !cs_score_of(f->goals, way->standings).is_settled;
+    const struct cs_way_score score = cs_score_of(f->goals, way->standings);
+    bool is_shared = way->reserve != NULL && !score.is_settled;
     for (size_t i = 0; way->reserve != NULL && i < f->ways->count; i++) {
         const struct cs_way *other = &f->ways->found[i].built.way;
         is_shared |= has_improvement(other, way->reserve) &&
-                     cs_score_of(f->goals, other->standings).faults <= faults;
+                     cs_score_of(f->goals, other->standings).faults <= score.faults;
     }
     if (!is_shared) {
         return true;

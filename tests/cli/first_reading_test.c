@@ -238,7 +238,8 @@ Test(first_reading, weak_points_shows_lost_recording_without_a_target_for_it)
 
 Test(first_reading, another_architecture_counts_the_changes_that_it_needs)
 {
-    expect(SERVER "@ assess d.json --years 100" WIDE, 1, "Failover pair, 1 change");
+    expect(SERVER "@ assess d.json --years 100" WIDE " >o", 1, "");
+    expect("tr -s ' ' <o", 0, "Failover pair, 1 change Express 3 purchases 2 of 2\n");
 }
 
 Test(first_reading, each_of_several_designs_has_a_verdict_on_all_its_targets)

@@ -94,7 +94,8 @@ Test(replicas, a_result_says_why_the_group_did_not_help)
         {FAILS("Suspend-ClusterNode N1") MANUAL,
          "N1 could not be drained: AG1 has no synchronized"},
         {FAILS("PowerLoss N1") SUSPENDED, "fail over to N2. AG1 fails to start there."},
-        {FAILS("PowerLoss N1") SUSPENDED, "Log-in is still unavailable after 5 h"},
+        {FAILS("PowerLoss N1") SUSPENDED, "Live and playback video stops after 3 h 53 min and does "
+                                          "not return. Log-in is still unavailable after 5 h"},
         {FAILS("FailReplicaDisk N1") " --fault 'FailReplicaDisk N2 after 5m'",
          "The replica of AG1 on N1 had lost its disk"},
         {FAILS("BadUpdate AG1"), "\nAG1 can no longer be started. SQL Server (N1) crashes."},

@@ -86,7 +86,7 @@ export const FLAWS = [
         fits: options => isCluster(options) && options.nodes === undefined,
         options: { witness: 'none' },
         checks: ['CHK-QUORUM-WITNESS'],
-        words: /(Add|Use)\s+a\s+(file\s+share\s+)?witness|votes\s+and\s+no\s+witness/,
+        words: /(Add|Use)\s+a\s+(file\s+share\s+)?witness/,
     },
     {
         name: 'the witness beside a node',

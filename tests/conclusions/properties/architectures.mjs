@@ -146,11 +146,13 @@ function targetsOfChoice(sample, expect) {
 
 /** @type {Check} */
 function choiceIsTheBest(sample, expect) {
+    // A limit for hosts that isn't tested counts as undecided.
+    /** @param {Json} target */
+    const fault = ({ result, target }) => (result === 'missed'
+        ? 2
+        : Number(result === 'undecided' || (result !== 'met' && target.includes('host failure'))));
     /** @param {Json} way */
-    const faults = way => /** @type {Json[]} */ (way.targets)
-        .reduce((sum, { result }) => sum + ['undecided', 'missed'].indexOf(result) + 1, 0);
-    /** @param {Json} way */
-    const met = way => /** @type {Json[]} */ (way.targets).filter(({ result }) => result === 'met').length;
+    const faults = way => /** @type {Json[]} */ (way.targets).reduce((sum, it) => sum + fault(it), 0);
     // A missing price counts as the median of the others.
     const prices = Object.values(sample.design.content().Costs ?? {})
         .map(price => 100 * Number(`${price}`.replace(/\D/g, ''))).sort((a, b) => a - b);
@@ -160,11 +162,8 @@ function choiceIsTheBest(sample, expect) {
     for (const way of ways) {
         const { choice, reason } = compared(sample).architectures;
         const chosen = ways.find(({ id }) => id === choice);
-        // A target that isn't tested is no fault, but it isn't met either.
-        const gains = [faults(chosen) - faults(way), met(way) - met(chosen)];
-        const isBetter = faults(way) < faults(chosen) || (faults(way) === 0 && met(way) > met(chosen));
         const isCheaper = reason === 'price' && faults(way) === 0 && cost(way) < cost(chosen);
-        expect(gains.some(gain => gain < 0) || !(isBetter || isCheaper),
+        expect(faults(way) >= faults(chosen) && !isCheaper,
             `${way.id} beats the choice, ${choice}`, compared(sample));
     }
 }

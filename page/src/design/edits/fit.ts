@@ -100,8 +100,11 @@ function withComputersConnected(before: Design, after: Design): Design {
     return listOf(after.Computers).reduce((design: Design, computer) => {
         const old = named(before.Computers, computer.Name);
         const [next, moved] = reconnected(design, computer, old && placeOf(before, old));
+        if (moved === computer) {
+            return design;
+        }
         const Computers = listOf(next.Computers).map((one) => (one === computer ? moved : one));
-        return moved === computer ? design : { ...next, Computers };
+        return { ...next, Computers };
     }, after);
 }
 
