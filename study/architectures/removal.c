@@ -178,7 +178,9 @@ void cs_sketch_remove_unused(struct cs_sketch *sketch)
 {
     const struct cs_design *design = sketch->edit->from;
     bool has_datastore = sketch->way == CS_WAY_VIRTUAL ||
-                         (keep_hosts(sketch) && design->infrastructure.hypervisor.shared_datastore);
+                         (keep_hosts(sketch) &&
+                          design->infrastructure.hypervisor.shared_datastore &&
+                          cs_json_member(sketch->edit->root, "Hypervisor") != NULL);
     cJSON *storage = cs_json_member(sketch->edit->root, "Storage");
     if (cs_edit_first(storage, "Disks") == NULL) {
         cs_edit_remove(has_datastore ? storage : sketch->edit->root,

@@ -4,6 +4,46 @@
 #include "models/sql/hosting.h"
 #include "study/architectures/sketch.h"
 
+static bool limits_host_failures(const struct cs_design *design)
+{
+    bool does = false;
+    for (const struct cs_service_target *it = design->targets;
+         it < design->targets + design->n_targets; it++) {
+        does |= it->after[CS_AFTER_HOST] > 0 && cs_client_of(it->subject) != CS_CLIENT_RECORDING;
+    }
+    return does;
+}
+
+/* Whether a machine that keeps its place is virtual. */
+static bool has_other_guests(const struct cs_design *design)
+{
+    bool has = false;
+    for (int i = design->n_nodes; i < design->n_nodes + design->n_computers; i++) {
+        has |= !cs_is_central_machine(design, i) && cs_slot_of(design, i, CS_NONE).host != NULL;
+    }
+    return has;
+}
+
+/* Each server gets a host of its own, and runs on that host's disks unless other virtual machines
+ * need the datastore. */
+static void give_hosts(struct cs_sketch *sketch)
+{
+    struct cs_edit *edit = sketch->edit;
+    for (int i = 0; i < (sketch->way == CS_WAY_SINGLE ? 1 : edit->n_slots); i++) {
+        struct cs_slot *slot = &edit->slots[i];
+        if (slot->host == NULL || (i == 1 && slot->host == edit->slots[0].host)) {
+            slot->host = cs_edit_host(edit, slot->place);
+        }
+        if (sketch->keeps_cluster) {
+            cs_edit_set(edit, cs_edit_named(edit->root, "Nodes", slot->name),
+                        "'Hardware':$,'FaultDomain':$", (const char *)NULL, slot->host);
+        }
+    }
+    if (edit->from->infrastructure.hypervisor.shared_datastore && !has_other_guests(edit->from)) {
+        cs_edit_remove(edit->root, "Hypervisor");
+    }
+}
+
 void cs_sketch_place_servers(struct cs_sketch *sketch)
 {
     struct cs_edit *edit = sketch->edit;
@@ -22,7 +62,16 @@ void cs_sketch_place_servers(struct cs_sketch *sketch)
     bool stay_virtual = slots[0].host != NULL && slots[1].host != NULL &&
                         slots[0].host != slots[1].host &&
                         !edit->from->infrastructure.hypervisor.shared_datastore;
-    if (!stay_virtual && sketch->way != CS_WAY_VIRTUAL) {
+    if (sketch->way == CS_WAY_VIRTUAL) {
+        return;
+    }
+    /* One server that the hypervisor restarts is another architecture. */
+    const bool is_restarted = sketch->way == CS_WAY_SINGLE &&
+                              edit->from->infrastructure.hypervisor.restarts &&
+                              has_other_guests(edit->from);
+    if (limits_host_failures(edit->from) && !is_restarted) {
+        give_hosts(sketch); /* without them the target would not be tested */
+    } else if (!stay_virtual) {
         slots[0].host = slots[1].host = NULL;
     }
 }
@@ -263,7 +312,7 @@ void cs_sketch_add_servers(struct cs_sketch *sketch)
         add_witness(sketch);
     }
     add_sql(sketch);
-    if (sketch->way == CS_WAY_GROUP && sketch->keeps_cluster) {
+    if (sketch->way == CS_WAY_GROUP && sketch->keeps_cluster && !limits_host_failures(edit->from)) {
         leave_datastore(edit);
     }
     if (!edit->from->unknown[CS_UNKNOWN_ACCOUNTS]) {

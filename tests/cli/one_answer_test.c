@@ -237,9 +237,9 @@ Test(one_answer, the_first_screen_of_a_campaign_has_the_lost_data)
 
 Test(one_answer, no_architecture_wins_because_its_target_is_not_tested)
 {
-    expect("@ init design d.json --template xprotect --hosts 2 --hypervisor-ha --target 'Log "
+    expect("@ init design d.json --nodes S --target 'Log "
            "in=host 5m' >o; @ compare d.json --architectures --years 20 --width 900 | tee o",
-           0, "Stay with a cluster");
+           0, "Choose a failover pair");
     expect("grep -m1 'One server' o", 0, "0 of 1, 1 not tested");
 }
 
