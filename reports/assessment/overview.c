@@ -87,6 +87,12 @@ void cs_assessment_add_overview(const struct cs_assessment_layout *layout)
     if (summary->assessment->n_steps > 0) {
         add_changes(layout);
     }
+    if (summary->assessment->reserve.setting != NULL) {
+        cs_doc_gap(document);
+        cs_doc_text(document, CS_INK_PLAIN,
+                    CS_SAID(document, CS_T_ASSESS_RESERVE,
+                            {"text", cs_say_reserve(document, summary->assessment->reserve)}));
+    }
     if (summary->n_alternatives > 0 || summary->assessment->architecture != NULL) {
         cs_doc_section(document, "alternatives", CS_T_ASSESS_ALTERNATIVES);
     }

@@ -117,20 +117,21 @@ static const char *outage_text(const struct cs_document *document, const struct 
 void cs_doc_simulated(struct cs_document *document, const struct cs_summary *summary)
 {
     const struct basis basis = basis_of(summary);
+    if (basis.worst == NULL) {
+        return; /* the footer says that it is simulated */
+    }
     const char *section = cs_doc_fixed(document, CS_T_LEAD_ASSUMPTIONS);
     cs_doc_text(document, CS_INK_BOLD,
                 cs_doc_fixed(document, basis.measured > 0 && !document->report->story->is_real
                                            ? CS_T_LEAD_SIMULATED_MEASURED
                                            : CS_T_LEAD_SIMULATED));
-    if (basis.worst != NULL) {
-        bool refers = cs_doc_keeps(document, CS_T_LEAD_ASSUMPTIONS);
-        cs_doc_set_more(document,
-                        FILLED(document, refers ? CS_T_LEAD_BASIS : CS_T_LEAD_BASIS_ALONE,
-                               {"outage", outage_text(document, &basis)},
-                               {"shares", shares_of(document, &basis)}, {"section", section}));
-        if (refers) {
-            cs_doc_set_section(document, "matters", section);
-        }
+    bool refers = cs_doc_keeps(document, CS_T_LEAD_ASSUMPTIONS);
+    cs_doc_set_more(document,
+                    FILLED(document, refers ? CS_T_LEAD_BASIS : CS_T_LEAD_BASIS_ALONE,
+                           {"outage", outage_text(document, &basis)},
+                           {"shares", shares_of(document, &basis)}, {"section", section}));
+    if (refers) {
+        cs_doc_set_section(document, "matters", section);
     }
 }
 

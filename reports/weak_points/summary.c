@@ -392,16 +392,26 @@ static void add_change(struct cs_weak_summary *summary, const struct cs_weak_row
             {"title", cs_advice_with_cost(words->arena, words->language, what, row->advice)})};
 }
 
-/* The rows of the summary, each list in turn. Nothing is bought for a negligible one. */
-static void add_changes_in_turn(struct cs_weak_summary *summary, bool also_negligible)
+/* Whether the row is negligible, or its untried remedy is already given for another part. */
+static bool can_wait(const struct cs_weak_summary *summary, const struct cs_weak_row *row)
+{
+    bool repeats = false;
+    for (size_t i = 0; row->advice != NULL && i < summary->n_changes; i++) {
+        repeats |= row->advice->kind == CS_ADVICE_NOT_SIMULATED &&
+                   cs_same_text(row->advice->removes, summary->changes[i].advice->removes);
+    }
+    return repeats || is_negligible(summary, row);
+}
+
+/* The rows of the summary, each list in turn. Nothing is bought for one that can wait. */
+static void add_changes_in_turn(struct cs_weak_summary *summary, bool also_waiting)
 {
     for (size_t place = 0; place < PAGE_LINES; place++) {
         for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {
             const struct cs_weak_list *list = &summary->lists[kind];
             const struct cs_weak_row *row = place < list->n_shown ? list->shown[place] : NULL;
             if (row != NULL && row->advice != NULL &&
-                (!is_negligible(summary, row) ||
-                 (also_negligible && row->advice->purchases == 0))) {
+                (!can_wait(summary, row) || (also_waiting && row->advice->purchases == 0))) {
                 add_change(summary, row);
             }
         }
@@ -423,7 +433,7 @@ static void select_changes(struct cs_weak_summary *summary)
     }
     size_t most = most_changes(summary) - (summary->n_flaws == 0);
     for (size_t i = 0; i < singles->n_shown && summary->n_changes < most; i++) {
-        if (!is_negligible(summary, singles->shown[i])) {
+        if (!can_wait(summary, singles->shown[i])) {
             add_change(summary, singles->shown[i]);
         }
     }

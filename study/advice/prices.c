@@ -154,18 +154,19 @@ const char *cs_bought_with(const struct cs_candidate *candidate, struct cs_quote
                                           : NULL;
 }
 
-static int64_t rank_of(const struct cs_design *design, const struct cs_candidate *candidate)
+/* Negative: a purchase has no price. */
+static int64_t known_cents(const struct cs_design *design, const struct cs_candidate *candidate)
 {
     const struct cs_quote quote = cs_quote_of(design, NULL, 0, candidate);
-    return quote.own == NULL && candidate->purchases > 0 ? INT64_MAX : quote.cents;
+    return quote.own == NULL && candidate->purchases > 0 ? -1 : quote.cents;
 }
 
 bool cs_is_cheaper(const struct cs_design *design, const struct cs_candidate *left,
                    const struct cs_candidate *right)
 {
-    int64_t ranks[2] = {rank_of(design, left), rank_of(design, right)};
-    return design->n_costs > 0 && ranks[0] != ranks[1]
-               ? ranks[0] < ranks[1]
+    const int64_t own = known_cents(design, left), other = known_cents(design, right);
+    return design->n_costs > 0 && own != other
+               ? own == 0 || (own > 0 && own < other)
                : goods_of(left->remedy) == goods_of(right->remedy) &&
                      left->purchases < right->purchases;
 }

@@ -31,8 +31,8 @@ const struct cs_change_cost *cs_quote_currency(struct cs_quote quote,
  * witness. Else NULL. */
 const char *cs_bought_with(const struct cs_candidate *candidate, struct cs_quote quote);
 
-/* Whether `left` is known to cost less. A purchase without a price ranks above any sum. Without
- * prices, it is only known of fewer purchases of the same thing. */
+/* Whether `left` is known to cost less. A purchase without a price may cost anything above 0.
+ * Without prices, it is only known of fewer purchases of the same thing. */
 bool cs_is_cheaper(const struct cs_design *design, const struct cs_candidate *left,
                    const struct cs_candidate *right);
 

@@ -248,7 +248,7 @@ static const char *places_text(const struct siting *s)
                                       &words);
 }
 
-/* ---- A failover group that is there ---- */
+/* ---- Standbys that are there ---- */
 
 static bool is_unassigned(const struct cs_design *design, int component)
 {
@@ -274,6 +274,27 @@ static int best_group(const struct cs_design *design, int recorder)
     return best;
 }
 
+/* Without failover groups: reserved cold standbys become a pool. Those of a branch stay its own. */
+static bool share_reserved(const struct cs_evidence *e, struct cs_candidate *c)
+{
+    const struct cs_design *design = e->scenario->design;
+    struct cs_server_names shared = {0};
+    for (int i = 0; design->xprotect.n_failover_groups == 0 && i < design->xprotect.n_standbys;
+         i++) {
+        const int standby = design->xprotect.standbys[i];
+        const struct cs_component *it = &design->components[standby];
+        const int place = cs_component_domain(design, standby);
+        if (it->pool_of != NULL && !it->is_hot && it->computer != CS_NONE &&
+            (place == CS_NONE || !cs_is_in_branch(design, place))) {
+            cs_candidate_set(e->arena, c, "null", "XProtect.Components[%s].StandsInFor", it->name);
+            cs_server_names_add(e, &shared, standby);
+        }
+    }
+    c->title = CS_T_ADVICE_SHARE_STANDBYS;
+    c->words.name = shared.count == 0 ? NULL : cs_server_names_text(e, &shared);
+    return shared.count > 0;
+}
+
 bool cs_propose_failover_group(const struct cs_evidence *e, int place, struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
@@ -285,7 +306,7 @@ bool cs_propose_failover_group(const struct cs_evidence *e, int place, struct cs
         if (served.count == 0) {
             const int group = best_group(design, i);
             if (group == CS_NONE) {
-                return false;
+                return share_reserved(e, c);
             }
             c->words.value = design->xprotect.failover_groups[group].name;
         }

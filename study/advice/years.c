@@ -415,8 +415,8 @@ static struct cs_advice advice_of(const struct advisor *advisor, const struct ai
     advice.doubt = trial->doubt;
     advice.overlaps = trial->overlaps;
     advice.effect = cs_advice_effect(arena, CS_T_ADVICE_FROM_TO_YEAR, name_of(arena, aim, after),
-                                     cs_say_span(arena, (double)advice.before),
-                                     cs_say_span(arena, (double)advice.after));
+                                     cs_say_roughly(arena, (double)advice.before),
+                                     cs_say_roughly(arena, (double)advice.after));
     cs_advice_announce(arena, &trial->review, &advice);
     cs_advice_add_price(arena, design, trial->candidate, CS_T_ADVICE_COST_YEAR, &advice);
     return advice;

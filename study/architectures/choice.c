@@ -97,7 +97,7 @@ static struct rank rank_of(const struct cs_contender *it, const bool *decides, s
     rank.score.is_settled = deciding > 0 && met == deciding;
     rank.suffices = usually_met > 0 && usually_met + inevitable == deciding;
     /* A way must not lose for lack of a free setting. In the cases, it has those of its equals. */
-    rank.downtime *= i == AS_SIMULATED && !rank.usual.is_settled ? 1 - it->reserve_share : 1;
+    rank.downtime *= i == AS_SIMULATED && !rank.usual.is_settled ? 1 - it->way->reserve.share : 1;
     return rank;
 }
 

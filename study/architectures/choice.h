@@ -14,7 +14,6 @@ struct cs_contender {
     struct cs_way *way;
     struct cs_design_cases cases;            /* with the free settings that its equals have */
     const struct cs_sizing_service *service; /* among them: by which the ways are compared */
-    double reserve_share; /* of its downtime, which a free setting would save; from 0 to 1 */
 };
 
 /* Whether any goal depends mainly on the architecture, and not on the recording servers. */

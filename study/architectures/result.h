@@ -74,9 +74,7 @@ struct cs_way {
     struct cs_way_outage server_failure, patching; /* 90th percentile, of the worst server */
     double patching_us; /* planned downtime a year: as the design says, else with monthly rounds */
     struct cs_data_at_risk loss;
-    /* A setting that no target needs, and its saving a year. NULL: none matters. */
-    const struct cs_upgrade *reserve;
-    double reserve_us;
+    struct cs_reserve reserve;
     double reserve_chance; /* of all targets with it, if a rival has that setting; else 0 */
     const struct cs_way_outage *single_points; /* hardware whose failure lasts, by type */
     size_t n_single_points;

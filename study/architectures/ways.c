@@ -402,18 +402,13 @@ static bool has_improvement(const struct cs_way *way, const struct cs_upgrade *u
     return has;
 }
 
-/* Sets the free setting that would save the way a tenth of its downtime or more. */
 static void find_reserve(const struct finding *f, struct cs_found_way *it)
 {
-    const double least_share = 0.1;
     struct cs_way *way = &it->built.way;
     for (size_t s = 0; s < f->goals->n_subjects; s++) {
         if (cs_is_same_service_family(f->goals->subjects[s].id, way->service->subject)) {
-            double share = 0;
-            const struct cs_upgrade *best = cs_search_reserve(it->search, it->set, s, &share);
-            way->reserve = share >= least_share ? best : NULL;
-            way->reserve_us = share * way->service->downtime_us.value;
-            it->reserve_share = way->reserve == NULL ? 0 : share;
+            way->reserve = cs_search_reserve(it->search, it->set, s,
+                                             way->service->downtime_us.value);
             return;
         }
     }
@@ -426,20 +421,20 @@ static bool share_settings(const struct finding *f, struct cs_found_way *it)
 {
     struct cs_way *way = &it->built.way;
     const struct cs_way_score score = cs_score_of(f->goals, way->standings);
-    bool is_shared = way->reserve != NULL && !score.is_settled;
-    for (size_t i = 0; way->reserve != NULL && i < f->ways->count; i++) {
+    bool is_shared = way->reserve.setting != NULL && !score.is_settled;
+    for (size_t i = 0; way->reserve.setting != NULL && i < f->ways->count; i++) {
         const struct cs_way *other = &f->ways->found[i].built.way;
-        is_shared |= has_improvement(other, way->reserve) &&
+        is_shared |= has_improvement(other, way->reserve.setting) &&
                      cs_score_of(f->goals, other->standings).faults <= score.faults;
     }
     if (!is_shared) {
         return true;
     }
     const struct cs_confirmed *equal = cs_search_confirm(
-        it->search, it->set | cs_only((size_t)(way->reserve - it->search->upgrades->list)));
+        it->search, it->set | cs_only((size_t)(way->reserve.setting - it->search->upgrades->list)));
     if (equal != NULL) {
         contend_with(f, it, equal->evaluation);
-        way->reserve_us = way->service->downtime_us.value - it->service->downtime_us.value;
+        way->reserve.saved_us = way->service->downtime_us.value - it->service->downtime_us.value;
         way->reserve_chance = f->goals->count == 0 ||
                                       cs_count_standings(way->standings, f->goals->count,
                                                          CS_TARGET_NONE) > 0
@@ -465,14 +460,12 @@ static void choose(const struct finding *f)
             cheapest = it;
         }
         if (it->built.way.budget == CS_BUDGET_KEPT) {
-            contenders[count++] = (struct cs_contender){&it->built.way, it->cases, it->service,
-                                                        it->reserve_share};
+            contenders[count++] = (struct cs_contender){&it->built.way, it->cases, it->service};
         }
     }
     if (count == 0) {
         struct cs_found_way *it = cheapest != NULL ? cheapest : f->ways->present;
-        contenders[count++] = (struct cs_contender){&it->built.way, it->cases, it->service,
-                                                    it->reserve_share};
+        contenders[count++] = (struct cs_contender){&it->built.way, it->cases, it->service};
     }
     struct cs_architectures *result = f->ways->result;
     cs_ways_choose(f->arena, contenders, count, result);

@@ -16,7 +16,6 @@ struct cs_found_way {
     /* As in struct cs_contender. */
     struct cs_design_cases cases;
     const struct cs_sizing_service *service;
-    double reserve_share;
 };
 
 struct cs_ways {

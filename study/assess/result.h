@@ -101,6 +101,16 @@ struct cs_offer {
     const bool *is_same;                      /* as in a step */
 };
 
+/* A free setting that the targets don't need. */
+struct cs_reserve {
+    const struct cs_upgrade *setting; /* NULL: there is none */
+    double share;                     /* of a subject's screened downtime that it saves; 0 to 1 */
+    double saved_us;                  /* a year */
+};
+
+/* A reserve is advised where targets are met in a smaller share of the plausible cases. */
+#define CS_NARROW_CHANCE 0.5
+
 enum cs_assess_verdict {
     CS_ASSESS_NO_TARGETS,   /* the steps are the most effective ones */
     CS_ASSESS_MET,          /* as designed: steps only correct harmful settings */
@@ -138,8 +148,9 @@ struct cs_assessment {
     /* For the chart: with the search's figures, scaled to the confirmed ones of the design. */
     const struct cs_combination *const *tried;
     size_t n_tried;
-    double combinations; /* that are possible, at most */
-    double search_years; /* simulated for each that was tried; 0: the table sufficed */
+    double combinations;       /* that are possible, at most */
+    double search_years;       /* simulated for each that was tried; 0: the table sufficed */
+    struct cs_reserve reserve; /* for an availability that is met narrowly, with the steps */
     const struct cs_doubt_case *doubts;
     size_t n_doubts;
     const struct cs_premise_case *operators; /* NULL: their place is known, or decides nothing */

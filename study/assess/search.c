@@ -278,11 +278,13 @@ const struct cs_confirmed *cs_search_best(struct cs_search *search)
     }
 }
 
-const struct cs_upgrade *cs_search_reserve(struct cs_search *search, cs_upgrade_set set,
-                                           size_t subject, double *share)
+struct cs_reserve cs_search_reserve(struct cs_search *search, cs_upgrade_set set, size_t subject,
+                                    double downtime_us)
 {
+    const double least_share = 0.1;
+    struct cs_reserve best = {0};
     if (search->space == NULL) {
-        return NULL;
+        return best;
     }
     cs_upgrade_set sets[CS_UPGRADES_MAX + 1] = {set};
     size_t count = 1;
@@ -295,14 +297,13 @@ const struct cs_upgrade *cs_search_reserve(struct cs_search *search, cs_upgrade_
     cs_space_evaluate(search->space, sets, count);
     const struct cs_screened *base = cs_screened_of(search, set);
     const double before = base == NULL ? 0 : base->combination->downtimes[subject].value;
-    const struct cs_upgrade *best = NULL;
     for (size_t i = 1; before > 0 && i < count; i++) {
         const struct cs_screened *it = cs_screened_of(search, sets[i]);
         const double saved = it == NULL ? 0
                                         : 1 - it->combination->downtimes[subject].value / before;
-        if (saved > (best == NULL ? 0 : *share)) {
-            best = &search->upgrades->list[cs_first_upgrade(sets[i] & ~set)];
-            *share = saved;
+        if (saved >= least_share && saved > best.share) {
+            best = (struct cs_reserve){&search->upgrades->list[cs_first_upgrade(sets[i] & ~set)],
+                                       saved, saved * downtime_us};
         }
     }
     return best;

@@ -65,10 +65,10 @@ const struct cs_confirmed *cs_search_best(struct cs_search *search);
 
 const struct cs_confirmed *cs_search_confirm(struct cs_search *search, cs_upgrade_set set);
 
-/* The free setting that, added to the set, saves the subject most downtime by the
- * screening, and the `share` that it saves. NULL also if none saves any. */
-const struct cs_upgrade *cs_search_reserve(struct cs_search *search, cs_upgrade_set set,
-                                           size_t subject, double *share);
+/* The free setting that, added to the set, saves the subject most by the screening, if that is a
+ * tenth or more. `downtime_us` is the subject's confirmed downtime a year with the set. */
+struct cs_reserve cs_search_reserve(struct cs_search *search, cs_upgrade_set set, size_t subject,
+                                    double downtime_us);
 
 /* Screens the set with a further change, and doesn't remember it. NULL also if the change is not
  * possible. */

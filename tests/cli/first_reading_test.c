@@ -109,9 +109,9 @@ Test(first_reading, a_met_target_for_data_says_nothing_about_an_outage)
 {
     expect(INIT("--template xprotect --nodes S") "@ run d.json --fault 'PowerLoss S' --runs 1 "
                                                  "--target 'Configuration=data loss 2d'" WIDE,
-           0, "The target is met. The outage of live and playback video has no target.");
+           0, "The target is met. No target limits this outage of live and playback video.");
     expect(TWO_RECORDERS "@ run d.json --fault 'PowerLoss REC1' --runs 1 --target 'Log in=5m'" WIDE,
-           0, "The target is met. The outage of recording has no target.");
+           0, "The target is met. No target limits this outage of recording.");
 }
 
 Test(first_reading, the_document_of_a_sweep_names_the_value_of_each_repair_time)

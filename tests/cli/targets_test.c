@@ -153,12 +153,12 @@ Test(targets, tell_which_data_is_lost)
 {
     expect("@ run " LOSS
            " --runs 1 --target 'Log in=data loss 0s' --target 'Recording=DataLoss 0s'",
-           0, "Both targets met. The outage of log-in has no target.\n", "");
+           0, "Both targets met. No target limits this outage of log-in.\n", "");
     expect("@ run " DISK " --runs 1 --target 'Log in=data loss 0s'", 0,
-           "The target is met. The outage of log-in has no target.\n", ""); /* it is repaired */
+           "The target is met. No target limits this outage of log-in.\n", ""); /* it is repaired */
 #define RESTORE CS_SOURCE_DIR "/scenarios/xprotect/xp-backup-restore.json"
     expect("@ run " RESTORE " --runs 1 --target 'Configuration=data loss 1h'", 0,
-           "The target is met. The outage of log-in has no target.\n", "");
+           "The target is met. No target limits this outage of log-in.\n", "");
     expect("@ run " RESTORE " --runs 1 --target 'Configuration=data loss 5m' --width 200", 1,
            "of data in Surveillance (target: 5 min)", "");
     expect("@ run " CS_SOURCE_DIR

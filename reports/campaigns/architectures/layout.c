@@ -77,9 +77,10 @@ static void tell_needs(struct cs_document *document, const struct cs_architectur
                     CS_SAID(document, CS_T_WAYS_OTHER_EDITION, {"after", way->edition},
                             {"before", all->as_designed->edition}));
     }
-    const bool is_narrow = way == all->choice && all->has_deciding_goal && 2 * way->chances.all < 1;
+    const bool is_narrow = way == all->choice && all->has_deciding_goal &&
+                           way->chances.all < CS_NARROW_CHANCE;
     cs_doc_fact(document, is_narrow ? CS_T_WAYS_FOR_MARGIN : CS_T_WAYS_OPTIONAL,
-                cs_say_way_reserve(document, way));
+                cs_say_reserve(document, way->reserve));
     cs_doc_fact(document, CS_T_WAYS_RISKS,
                 cs_say_way_risks(document, way, all->subjects, all->goals, all->n_goals));
 }

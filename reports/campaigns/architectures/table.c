@@ -91,12 +91,12 @@ static const char *with_reserve(struct cell it)
     bool counts = false;
     for (const struct cs_way *way = it.all->ways; way < it.all->ways + it.all->n_ways; way++) {
         counts |= way->reserve_chance > 0 ||
-                  (way->reserve != NULL && it.all->reason != CS_CHOICE_PRICE);
+                  (way->reserve.setting != NULL && it.all->reason != CS_CHOICE_PRICE);
     }
     return !counts ? NULL
-           : it.way->reserve == NULL
+           : it.way->reserve.setting == NULL
                ? ""
-               : say_time(it.words, it.way->service->downtime_us.value - it.way->reserve_us);
+               : say_time(it.words, it.way->service->downtime_us.value - it.way->reserve.saved_us);
 }
 
 static const char *range(struct cell it)

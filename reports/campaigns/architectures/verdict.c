@@ -333,11 +333,12 @@ const char *cs_say_way_needs(const struct cs_document *words, const struct cs_wa
         " ", changes == NULL ? NULL : CS_SAID(words, CS_T_WAYS_CHANGES, {"list", changes}));
 }
 
-const char *cs_say_way_reserve(const struct cs_document *words, const struct cs_way *way)
+const char *cs_say_reserve(const struct cs_document *words, struct cs_reserve reserve)
 {
-    return way->reserve == NULL ? NULL
-                                : CS_SAID(words, CS_T_WAYS_RESERVE, {"text", way->reserve->title},
-                                          {"span", cs_say_roughly(words->arena, way->reserve_us)});
+    return reserve.setting == NULL
+               ? NULL
+               : CS_SAID(words, CS_T_WAYS_RESERVE, {"text", reserve.setting->title},
+                         {"span", cs_say_roughly(words->arena, reserve.saved_us)});
 }
 
 void cs_say_way_notes(const struct cs_document *words,

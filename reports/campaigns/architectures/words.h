@@ -105,8 +105,8 @@ size_t cs_way_range_rows(const struct cs_document *words, const struct cs_archit
 /* As cs_say_cost has it. */
 const char *cs_say_price(const struct cs_document *words, const struct cs_price *price);
 
-/* The free setting that the way can do without, and its saving; NULL: none matters. */
-const char *cs_say_way_reserve(const struct cs_document *words, const struct cs_way *way);
+/* The setting and its saving; NULL: there is none. */
+const char *cs_say_reserve(const struct cs_document *words, struct cs_reserve reserve);
 
 /* What the choice needs and risks (for JSON), then the paragraphs below the table; those that don't
  * apply are NULL. */

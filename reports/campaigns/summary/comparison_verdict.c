@@ -240,11 +240,33 @@ static size_t find_cheapest(const struct cs_document *words,
     return choice;
 }
 
+static bool costs_least(const struct cs_sizing_comparison *comparison, size_t design)
+{
+    bool does = true;
+    for (size_t other = 0; does && other < comparison->n_designs; other++) {
+        does = other == design || costs_less(comparison, design, other);
+    }
+    return does;
+}
+
+/* Which of the pair costs less; NULL: neither is known to. */
+static const char *say_cheaper_side(const struct cs_document *words, const struct cs_pair *pair)
+{
+    const bool is_rival = costs_less(pair->comparison, pair->rival, 0);
+    return is_rival || costs_less(pair->comparison, 0, pair->rival)
+               ? CS_SAID(words, CS_T_FRONT_COSTS_LESS, {"letter", pair->letters[is_rival]},
+                         {"other", pair->letters[!is_rival]})
+               : NULL;
+}
+
 static const char *say_cheaper(const struct cs_document *words,
                                const struct cs_sizing_comparison *comparison, size_t choice)
 {
     const size_t cheaper = find_cheapest(words, comparison, choice, CS_STANDING_MET_UNCERTAIN);
-    return CS_SAID(words, cheaper == choice ? CS_T_SIZE_NOT_BY_PRICE : CS_T_FRONT_CHEAPER_IF,
+    return CS_SAID(words,
+                   cheaper != choice                 ? CS_T_FRONT_CHEAPER_IF
+                   : costs_least(comparison, choice) ? CS_T_FRONT_COSTS_LEAST
+                                                     : CS_T_SIZE_NOT_BY_PRICE,
                    {"letter", cs_design_letter(words->arena, cheaper)});
 }
 
@@ -261,12 +283,16 @@ static struct cs_sizing_recommendation choose(const struct cs_document *words,
             CS_SAID(words, CS_T_SIZE_TOO_CLOSE, {"one", close->letters[0]},
                     {"other", close->letters[1]}),
             say_effect(words, pair),
-            CS_SAID(words,
-                    close->lower != NULL ? CS_T_SIZE_TOO_CLOSE_YEARS : CS_T_SIZE_TOO_CLOSE_NOTE,
-                    {"name", name})};
+            cs_join(
+                words,
+                CS_SAID(words,
+                        close->lower != NULL ? CS_T_SIZE_TOO_CLOSE_YEARS : CS_T_SIZE_TOO_CLOSE_NOTE,
+                        {"name", name}),
+                " ", close->has_third ? NULL : say_cheaper_side(words, pair))};
     }
     if (summary->choice == SIZE_MAX) {
-        const char *note = cs_join(words, advantages[0], " ", advantages[1]);
+        const char *note = cs_join(words, say_cheaper_side(words, pair), " ",
+                                   cs_join(words, advantages[0], " ", advantages[1]));
         return (struct cs_sizing_recommendation){
             CS_SAID(words, by_targets ? CS_T_FRONT_CHOOSE_BY_TARGETS : CS_T_FRONT_CHOOSE_BY_COST,
                     {"name", name}),

@@ -447,7 +447,9 @@ void cs_pdf_facts(struct cs_pdf *pdf, const struct cs_pdf_words *words, size_t c
         row.above = goes_on ? 0 : 2.7;
         row.below = 2.7;
         row.line_from = goes_on ? -1 : 0;
-        row.keeps = i + 3 < count && words[i + 3].is_command && words[i + 2].text[0] == '\0';
+        /* As in a table, neither the first row nor the last stands alone. */
+        row.keeps = i + 3 < count && (i == 0 || i + 5 >= count ||
+                                      (words[i + 3].is_command && words[i + 2].text[0] == '\0'));
         row.opens = i == 0 ? "Table" : NULL;
         row.tag = "TR";
         cs_pdf_add(pdf, &row);

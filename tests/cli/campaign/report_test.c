@@ -16,7 +16,8 @@ static const struct {
     {"@ campaign " GUIDE, "<title>Availability: Two-node cluster of the clustering guide",
      "\"Log in\",\"client\""},
     {"@ compare " GUIDE "--with Cluster.SameSubnetThreshold=10 ",
-     "<title>Availability comparison: 2 designs</title>",
+     "<title>Availability comparison: Two-node cluster of the clustering guide (reference "
+     "design)</title>",
      "\"Cluster.SameSubnetThreshold=10\",\"\",\"\",\"Log in\",\"client\""},
     {"@ sweep " GUIDE "--vary Cluster.SameSubnetThreshold=5,10 ",
      "<title>Availability by Cluster.SameSubnetThreshold: Two-node",

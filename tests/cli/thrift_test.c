@@ -1,0 +1,90 @@
+/* Advice uses what is free or already there before it buys, and says what is cheaper. */
+#include <criterion/criterion.h>
+
+#include "tests/cli/test/suite_support.h"
+
+#define INIT(options) "@ init design d.json --force " options " >o; "
+#define WIDE          " --width 900"
+#define RESERVED                                                                                   \
+    INIT("--template xprotect --recording-servers 3 --failover-recording-servers 1 --target "      \
+         "'Recording=node 5m'")
+
+Test(thrift, a_reserved_standby_is_shared_before_another_is_bought)
+{
+    expect(RESERVED "@ assess d.json --years 20 --save e.json" WIDE
+                    " | grep '^  [0-9]  ' | tr -s ' '; echo end",
+           0,
+           " 1 Share FOREC1 with the recording servers that have no standby computer hardware "
+           "failures no purchase\nend");
+    expect("@ run e.json --fault 'PowerLoss REC3' --require-targets" WIDE, 0, "FOREC1");
+    expect("@ run d.json --fault 'PowerLoss REC3'" WIDE, 1, "Recommendation: Share FOREC1");
+}
+
+Test(thrift, every_architecture_is_tested_against_a_limit_for_hosts)
+{
+    expect("for start in '--nodes S --hosts 2 --hypervisor-ha' '--hosts 2 --hypervisor-ha' "
+           "'--hosts 1'; do " INIT(
+               "--template xprotect $start --target 'Log in=host 7m'") "@ compare d.json "
+                                                                       "--architectures --years "
+                                                                       "20" WIDE
+                                                                       " | grep -o -e 'not tested' "
+                                                                       "-e '^  To buy .*'; done | "
+                                                                       "uniq -c | tr -s ' '",
+           0, " 3 To buy Server, failover licence\n");
+}
+
+Test(thrift, assess_and_compare_advise_the_same_free_setting_for_a_narrow_target)
+{
+    expect(
+        INIT("--template failover-pair --target 'Log in=99.97%'") "for command in assess 'compare "
+                                                                  "--architectures --forbid "
+                                                                  "sql-licence --forbid "
+                                                                  "hypervisor-ha'; do @ $command "
+                                                                  "d.json" WIDE
+                                                                  " | grep -c 'Advised.* Monitor "
+                                                                  "the services.*(saves 1 h a "
+                                                                  "year; no purchase)'; done",
+        0, "1\n1\n");
+    expect("@ assess d.json --target 'Log in=99%' --years 50 | grep -c Advised", 1, "0\n");
+}
+
+Test(thrift, a_missing_price_does_not_make_a_node_cheaper_than_a_witness)
+{
+    expect(INIT("--witness none") "@ check d.json --set 'Costs={\"node\":9000}'" WIDE
+                                  " | grep -oE '(Add|Use) a (file share )?witness'",
+           0, "witness");
+}
+
+Test(thrift, the_price_of_a_mirrors_witness_is_not_called_unused)
+{
+    expect(
+        INIT("--template xprotect --rooms 2 --target 'Log in=99%'") "@ assess d.json --years 20 "
+                                                                    "--set "
+                                                                    "'Costs={\"mirror-witness\":"
+                                                                    "900,\"storage-path\":5}'" WIDE,
+        0, "uses: storage-path.");
+}
+
+Test(thrift, a_choice_by_cost_names_the_cheaper_design)
+{
+    expect(INIT("--template sql") "@ init design e.json --template sql --nodes N1,N2,N3 >o; @ "
+                                  "compare d.json e.json --years 100" WIDE,
+           0, "A costs less than B.");
+}
+
+Test(thrift, an_untried_remedy_leaves_room_for_another)
+{
+    expect(
+        INIT(
+            "--template xprotect --hosts 2 --controllers 2 --target 'Log in=host 5m'") "@ "
+                                                                                       "weak-"
+                                                                                       "points "
+                                                                                       "d.json "
+                                                                                       "--single-"
+                                                                                       "only" WIDE
+                                                                                       " | grep -c "
+                                                                                       "'starts on "
+                                                                                       "every "
+                                                                                       "node'",
+        0, "1\n");
+}
