@@ -22,7 +22,7 @@ function mainOf(content) {
     const role = content.Groups.find((/** @type {Json} */ group) =>
         ['Management Server', 'App'].includes(group.Name)) ?? content.Groups[0];
     const service = role.Resources.find((/** @type {Json} */ resource) =>
-        ['Generic Service', 'SQL Server'].includes(resource.ResourceType));
+        ['Generic Service', 'SQL Server', 'SQL Server Availability Group'].includes(resource.ResourceType));
     return { role, service };
 }
 
