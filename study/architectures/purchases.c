@@ -46,7 +46,7 @@ static const struct {
 
 bool cs_ways_may_buy(enum cs_remedy_id remedy)
 {
-    bool may = remedy == CS_R_ARCHITECTURE || remedy == CS_R_MIRROR_WITNESS;
+    bool may = remedy == CS_R_ARCHITECTURE;
     for (size_t i = 0; i < WAY_ITEMS; i++) {
         may = may || items[i].remedy == remedy;
     }

@@ -311,8 +311,10 @@ static const char *unused_prices(struct cs_arena *arena, const struct cs_design 
     for (size_t i = 0; i < n_given + (size_t)design->n_costs; i++) {
         const struct cs_change_cost *cost = i < n_given ? &given[i] : &design->costs[i - n_given];
         const struct cs_candidate same = {.id = cost->change, .remedy = CS_REMEDIES};
+        const enum cs_remedy_id remedy = cs_remedy_find(cost->change);
+        const bool is_of_way = cs_ways_may_buy(remedy) || remedy == CS_R_MIRROR_WITNESS;
         bool is_used = cs_cost_among(given, i < n_given ? i : n_given, &same) != NULL ||
-                       (design->xprotect.present && cs_ways_may_buy(cs_remedy_find(cost->change)));
+                       (design->xprotect.present && is_of_way);
         for (size_t j = 0; !is_used && j < recipes->count; j++) {
             const char *part = recipes->of[j].includes;
             is_used = cs_cost_among(cost, 1, &recipes->of[j]) != NULL ||

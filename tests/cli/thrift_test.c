@@ -88,3 +88,11 @@ Test(thrift, an_untried_remedy_leaves_room_for_another)
                                                                                        "node'",
         0, "1\n");
 }
+
+Test(thrift, a_price_that_nothing_adds_up_may_have_another_currency)
+{
+    expect("@ init design d.json --template failover-pair --target 'Log in=99%'", 0, "");
+    expect("@ assess d.json --years 20 "
+           "--set 'Costs={\"standby\":\"EUR 6400\",\"mirror-witness\":\"USD 900\"}'",
+           0, "meets its target");
+}
