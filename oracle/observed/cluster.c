@@ -329,6 +329,7 @@ static bool outlasts_a_restart(const struct cs_record *fault)
     return cs_same_text(fault->what, "PullCable") || cs_same_text(fault->what, "RefuseDnsUpdate") ||
            cs_is_verb(fault->what, CS_V_FAIL_VIDEO_STORAGE) ||
            cs_is_verb(fault->what, CS_V_REMOVE_LOGIN) ||
+           cs_is_verb(fault->what, CS_V_BLOCK_ENDPOINT) ||
            cs_is_verb(fault->what, CS_V_FAIL_REPLICA_DISK);
 }
 

@@ -51,6 +51,13 @@ static void came_online(struct cs_case *of, bool there)
     }
 }
 
+/* Without a witness, one of two nodes has the only vote, and the cluster stops with it (3.2.d). */
+static bool has_only_vote(const struct cs_observed *world, int node)
+{
+    return world->witness < 0 && cs_told_votes(world, cs_ow_bit(node)) == 1 &&
+           cs_told_votes(world, ~cs_ow_bit(node)) == 0;
+}
+
 static void see_takeover(struct cs_case *of, int (*resource)(const struct cs_observed *, int))
 {
     const struct cs_observed *world = of->world;
@@ -58,7 +65,8 @@ static void see_takeover(struct cs_case *of, int (*resource)(const struct cs_obs
     came_online(of, false);
     cs_guide_excuse_witness(of);
     bool fell = world->subject.type == CS_OW_HOST && world->from == CS_OWS_RUNNING &&
-                (world->to == CS_OWS_OFF || world->to == CS_OWS_DUMPING);
+                (world->to == CS_OWS_OFF || world->to == CS_OWS_DUMPING) &&
+                !has_only_vote(world, node);
     for (int i = 0; fell && i < world->counts[CS_OW_GROUP]; i++) {
         if (resource(world, i) >= 0 && cs_guide_can_take_over(world, i, node) &&
             cs_told_starts_itself(world, i) && cs_guide_sound(world, node)) {
@@ -544,6 +552,17 @@ static bool vital_resource(const struct cs_observed *world, int resource)
                           cs_guide_server_of(world, group) == resource);
 }
 
+/* Whether another node has lost power at this moment, as one on the same host does. */
+static bool falls_with_another(const struct cs_observed *world, int node)
+{
+    bool does = false;
+    for (int i = 0; i < world->counts[CS_OW_NODE]; i++) {
+        does |= i != node && world->nodes[i].host == CS_OWS_OFF &&
+                world->nodes[i].host_since == world->now;
+    }
+    return does;
+}
+
 static void patch_begins(struct cs_case *of, const struct cs_record *record)
 {
     struct cs_observed *world = of->world;
@@ -560,7 +579,7 @@ static void patch_begins(struct cs_case *of, const struct cs_record *record)
         }
     } else if ((world->subject.type == CS_OW_HOST || world->subject.type == CS_OW_SERVICE) &&
                world->from == CS_OWS_RUNNING && world->nodes[node].drain == CS_OWS_COMPLETED &&
-               !cs_told_crowded(world)) {
+               !cs_told_crowded(world) && !falls_with_another(world, node)) {
         for (int i = 0; i < world->counts[CS_OW_RESOURCE]; i++) {
             const struct cs_ow_resource *it = &world->resources[i];
             if (vital_resource(world, i) && it->work == CS_OWS_WORKING &&
@@ -728,6 +747,7 @@ const struct cs_rule_code cs_rules_guide_system[] = {
       "GUIDE p.5, About Windows Server Failover Clustering; the limit of 10 min is assumed",
       "the node of an Online Management Server role loses power or crashes, with no other fault. "
       "Left out: Priority 0 (facts O80), enforced anti-affinity that may leave it no node (6.1), "
+      "the node with the only vote of a cluster without a witness (3.2.d), "
       "and a possible owner that is on the network of none of its addresses (1.5.c)",
       "10 min later the role is Online on another node, while the cluster has quorum, unless it "
       "has stopped for want of its witness",
@@ -803,7 +823,7 @@ const struct cs_rule_code cs_rules_guide_system[] = {
       "assumed",
       "a node with the role of the Management Server or SQL Server is drained, with no other "
       "fault, and any availability groups as in GUIDE-P7-MITIGATED; or a drained node is taken "
-      "down",
+      "down, and no other loses power with it",
       "10 min after the drain the role is Online on another node; when the drained node is taken "
       "down, nothing on other nodes stops within 1 min. Not if it fails, and the interface of "
       "another node fails with it, as between two subnets (facts 1.3.c), or if the cluster stops "

@@ -213,3 +213,10 @@ Test(replicas, a_report_lists_the_replicas_and_refers_to_milestone)
                               "AG1: N1, N2 (synchronous, automatic failover). Ask Milestone"},
                  0);
 }
+
+Test(replicas, a_blocked_endpoint_outlasts_a_restart)
+{
+    const struct row row = {FAILS("BlockEndpoint N2") " --fault 'Install-Updates N2 after 20m'",
+                            "The replica on N2 is not synchronized"};
+    (void)expect(row, 0);
+}

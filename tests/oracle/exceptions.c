@@ -197,6 +197,13 @@ const struct claim exception_edges[] = {
      STATE("25", "interface/N1 - Public", "Up", "Failed")
      "30 work resource/Sql~node/N1~working~not working~stopped\n",
      "25 state interface/N1", "25 state interface/N2", 100},
+    {"GUIDE-P7-PATCH", THREE, /* another node loses power with the drained one */
+     SOFTWARE STATE("10", "drain/N2", "In Progress", "Completed") DIES("20", "N3") DIES("20", "N2")
+     "30 work resource/Sql~node/N1~working~not working~stopped\n",
+     DIES("20", "N3"), DIES("15", "N3"), 100},
+    {"GUIDE-P5-TAKEOVER", BARE, /* the node that fails has the only vote */
+     SOFTWARE "0 vote node/N1~~0~1~x~2\n0 vote node/N2~~0~1~x~2\n"
+     "5 vote node/N2~~1~0~x~1\n" DIES("10", "N1"), "5 vote node/N2", "5 vote node/N1", 700},
     {"GUIDE-P5-TAKEOVER", TWO, SOFTWARE SET("group/Role", "Priority", "0") DIES("10", "N1"),
      "Priority~0", "Priority~1000", 700},
     {"GUIDE-P5-LIMIT", TWO,
