@@ -307,7 +307,8 @@ struct cs_operator_run {
 struct cs_use {
     cs_nodes *homes; /* by role: the nodes on which it has all that it has where it was made */
     uint32_t lost[CS_NODES_MAX]; /* of 65536 failures that take a node away those of this node, and
-                                    of all before it */
+                                    of all before it; the rest restart the cluster */
+    int only_voter;              /* the node without which there is no quorum; CS_NONE */
     uint32_t pair_swapped;       /* cs_pair_swapped_share */
 };
 

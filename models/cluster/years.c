@@ -65,6 +65,22 @@ static cs_nodes nodes_taken(const struct cs_design *d, const struct cs_hazard *h
     return inside == cs_first_nodes(d->n_nodes) ? 0 : inside;
 }
 
+/* The node that has the only vote whatever chance decides, as in a PreferredSite; CS_NONE. */
+static int only_voter(const struct cs_world *w)
+{
+    const cs_nodes all = cs_first_nodes(w->design->n_nodes);
+    const cs_nodes voters = cs_votes_first(&w->policy, all, false, 0).nodes |
+                            cs_votes_first(&w->policy, all, false, 1).nodes;
+    return !w->policy.witness && cs_count(voters) == 1 ? cs_lowest(voters) : CS_NONE;
+}
+
+/* Whether the cluster stops, and the only voter forms it again before anybody forces quorum. */
+static bool restarts_cluster(const struct cs_use *use, const struct cs_hazard *hazard, int node)
+{
+    return node == use->only_voter &&
+           (hazard->steps->verb == CS_V_CRASH || hazard->steps->verb == CS_V_KILL_CLUSTER_SERVICE);
+}
+
 /* How often each node is lost; all alike when none ever is. */
 static void count_losses(const struct cs_design *d, struct cs_use *use)
 {
@@ -76,7 +92,9 @@ static void count_losses(const struct cs_design *d, struct cs_use *use)
         CS_EACH_NODE(n, taken)
         {
             cs_time every = cs_dist_mean(&hazard->every.dist);
-            lost[n] += (uint64_t)(ages / (every < CS_SECOND ? CS_SECOND : every));
+            const uint64_t times = (uint64_t)(ages / (every < CS_SECOND ? CS_SECOND : every));
+            lost[n] += restarts_cluster(use, hazard, n) ? 0 : times;
+            all += restarts_cluster(use, hazard, n) ? times : 0;
         }
     }
     for (int n = 0; n < d->n_nodes; n++) {
@@ -97,6 +115,7 @@ void cs_hazards_use(struct cs_world *w, struct cs_arena *arena)
     for (int g = 0; g < w->design->n_groups; g++) {
         use->homes[g] = find_homes(w, g);
     }
+    use->only_voter = only_voter(w);
     count_losses(w->design, use);
     use->pair_swapped = cs_pair_swapped_share(w->design);
     w->use = use;
@@ -132,6 +151,18 @@ static void hand_on(struct cs_world *w, int node)
     }
 }
 
+/* The only voter forms the cluster, and takes the roles that don't wait for another node. */
+static void form_again(struct cs_world *w)
+{
+    for (int g = 0; g < w->design->n_groups; g++) {
+        const struct cs_group *group = &w->design->groups[g];
+        const int node = group->n_preferred > 0 ? group->preferred[0] : w->use->only_voter;
+        if (cs_has(cs_placement_candidates(w, g, ~w->use->homes[g]), node)) {
+            w->groups[g].owner = (int8_t)node;
+        }
+    }
+}
+
 /* As many failures as make it forget who was first, in a cluster of any size. Which node is lost
  * does not depend on who owns what: so the last one leaves the roles as any moment finds them. */
 void cs_placement_age(struct cs_world *w, uint64_t seed, uint32_t replication)
@@ -141,10 +172,14 @@ void cs_placement_age(struct cs_world *w, uint64_t seed, uint32_t replication)
     for (int i = 0; w->design->n_nodes > 1 && i < FAILURES * w->design->n_nodes; i++) {
         uint64_t draw = cs_stream_next(&chance) >> 48;
         int node = 0;
-        while (draw >= w->use->lost[node]) {
+        while (node < w->design->n_nodes && draw >= w->use->lost[node]) {
             node++;
         }
-        hand_on(w, node);
+        if (node < w->design->n_nodes) {
+            hand_on(w, node);
+        } else {
+            form_again(w);
+        }
     }
     for (int g = 0; g < w->design->n_groups; g++) {
         int back = comes_back_to(w, g);
