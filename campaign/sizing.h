@@ -378,6 +378,7 @@ struct cs_sizing_comparison {
         size_t count;               /* of all */
     } * settings;
     size_t n_designs;
+    bool has_variants; /* all others are the first design with a change */
     /* By service of the first design that all have, and by design: the downtime of a year less that
      * of the first design, from the differences replication by replication. No number (NAN) where
      * nothing is known of one of the two. */

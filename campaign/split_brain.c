@@ -81,6 +81,7 @@ struct cs_split_loss cs_split_loss_after(const struct cs_design *design,
         const cs_time onset = share > 0.0 ? onset_of(*design, leader, steps, count) : CS_NEVER;
         if (onset < longest) {
             const cs_time allowed = onset + target->data_loss - wait;
+            loss.needs_swap = loss.most == 0 && leader != CS_PRIMARY;
             loss.most = longest;
             loss.missed += share * (allowed > 0 ? cs_dist_survival(repair, allowed) : 1.0);
         }

@@ -7,8 +7,9 @@
 #include "models/design/design.h"
 
 struct cs_split_loss {
-    cs_time most;  /* microseconds of work that the longest repair loses; 0: nothing is lost */
-    double missed; /* the share of such failures that lose more than the target allows */
+    cs_time most;    /* microseconds of work that the longest repair loses; 0: nothing is lost */
+    double missed;   /* the share of such failures that lose more than the target allows */
+    bool needs_swap; /* nothing is lost unless the secondary node leads */
 };
 
 /* `hazard` gives the time to repair; NULL: that of a cut link. All is 0 unless the target covers a

@@ -198,6 +198,7 @@ static void complete(const struct cs_args *args, const struct alternatives *all,
 {
     struct cs_arena *arena = args->arena;
     struct cs_sizing_comparison *comparison = result->comparison;
+    comparison->has_variants = args->n_operands == 1;
     comparison->labels = CS_NEW_ARRAY(arena, const char *, all->count);
     comparison->titles = CS_NEW_ARRAY(arena, const char *, all->count);
     for (size_t i = 0; i < all->count; i++) {

@@ -153,6 +153,10 @@ check(conclusions/replicas conclusions+ci COST 20
       RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 14 --designs 1)
 check(conclusions/pair conclusions+ci COST 20
       RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 17 --designs 1)
+check(conclusions/lucky-draft conclusions COST 40
+      RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 8063 --only any-start)
+check(conclusions/swapped-pair conclusions COST 20
+      RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 8044 --only architectures)
 check(conclusions/inputs conclusions+ci COST 10
       RUN node tests/conclusions/inputs/main.mjs --program "${PROGRAM}" --every 37)
 check(conclusions/runs conclusions+ci COST 20

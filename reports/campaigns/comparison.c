@@ -180,14 +180,10 @@ static const char *all_labels(struct cs_arena *arena, const struct cs_sizing_com
 {
     enum { COLUMNS = 60 }; /* in a title of two lines */
     struct cs_text text = {0};
-    for (size_t i = 0; i < comparison->n_designs; i++) {
+    for (size_t i = 0; i < (comparison->has_variants ? 1 : comparison->n_designs); i++) {
         cs_text_printf(&text, "%s%s", i == 0 ? "" : ", ", cs_design_title(comparison, i));
     }
     const char *labels = cs_text_keep(arena, &text);
-    if (strchr(comparison->labels[comparison->n_designs - 1], '=') != NULL &&
-        strchr(comparison->labels[0], '=') == NULL) {
-        labels = cs_design_title(comparison, 0); /* the others are its variants */
-    }
     return cs_paper_columns(labels) <= COLUMNS
                ? labels
                : CS_FILLED(arena, language, CS_T_FRONT_SO_MANY,

@@ -444,5 +444,8 @@ bool cs_propose_nodes_apart(const struct cs_evidence *e, int place, struct cs_ca
     int other = CS_NONE;
     cs_candidate_set(e->arena, c, cs_domain_beside(e, domain, &other, c), "%s[%s].FaultDomain",
                      design->pair.present ? "Computers" : "Nodes", c->words.name);
+    if (other == CS_NONE && design->infrastructure.domains[domain].type == CS_DOMAIN_HOST) {
+        c->parts[c->n_parts++] = CS_R_NODE; /* a new host is a server */
+    }
     return true;
 }

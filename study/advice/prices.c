@@ -144,14 +144,15 @@ const struct cs_change_cost *cs_quote_currency(struct cs_quote quote,
 
 const char *cs_bought_with(const struct cs_candidate *candidate, struct cs_quote quote)
 {
-    const enum cs_remedy_id goods = goods_of(candidate->remedy);
+    const enum cs_remedy_id goods = candidate->n_parts == 1 ? candidate->parts[0]
+                                                            : goods_of(candidate->remedy);
     if (goods == candidate->remedy ||
         (quote.own != NULL && cs_remedy_find(quote.own->change) != goods)) {
         return NULL;
     }
-    return goods == CS_R_WITNESS          ? cs_remedies[CS_R_WITNESS].id
-           : goods == CS_R_MIRROR_WITNESS ? cs_remedies[CS_R_MIRROR].id
-                                          : NULL;
+    return goods == CS_R_WITNESS || goods == CS_R_NODE ? cs_remedies[goods].id
+           : goods == CS_R_MIRROR_WITNESS              ? cs_remedies[CS_R_MIRROR].id
+                                                       : NULL;
 }
 
 /* Negative: a purchase has no price. */

@@ -27,8 +27,8 @@ struct cs_quote cs_quote_of(const struct cs_design *design, const struct cs_chan
 const struct cs_change_cost *cs_quote_currency(struct cs_quote quote,
                                                const struct cs_candidate *candidate);
 
-/* For the move of a witness without a price of its own: the id of the purchase that includes that
- * witness. Else NULL. */
+/* For the move of a witness or node without a price of its own: the id of the purchase that
+ * includes that witness or its server. Else NULL. */
 const char *cs_bought_with(const struct cs_candidate *candidate, struct cs_quote quote);
 
 /* Whether `left` is known to cost less. A purchase without a price may cost anything above 0.

@@ -69,7 +69,7 @@ static void contend_with(const struct finding *f, struct cs_found_way *it,
     it->cases = cs_design_cases_of(f->arena, f->goals, evaluation->judged.standings, sizing);
 }
 
-/* A witness that the way has yet to buy is bought once, wherever a change puts it. */
+/* A witness or server that the way has yet to buy is bought once, wherever a change puts it. */
 static struct cs_upgrade priced_for(const struct cs_way *way, struct cs_upgrade change)
 {
     if (change.bought_with != NULL && is_bought(way, change.bought_with)) {
@@ -356,6 +356,23 @@ static struct cs_found_way *cheapest_left(const struct finding *f, const bool *i
     return best;
 }
 
+/* How many faults `lean` has fewer than `way`. A narrower interval around a longer downtime is
+ * luck, for which nobody should pay unless it settles the targets. */
+static int gain_over(const struct cs_goals *goals, const struct cs_way *lean,
+                     const struct cs_way *way)
+{
+    const struct cs_way_score score = cs_score_of(goals, way->standings);
+    int gain = score.faults - cs_score_of(goals, lean->standings).faults;
+    for (size_t g = 0; !score.is_settled && g < goals->count; g++) {
+        const struct cs_goal_standing *own = &lean->standings[g], *other = &way->standings[g];
+        if (goals->tests[g] == CS_TEST_YEARS && own->result == CS_TARGET_UNDECIDED &&
+            other->result == CS_TARGET_MET && own->value.value <= other->value.value) {
+            gain += CS_FAULT_UNDECIDED;
+        }
+    }
+    return gain;
+}
+
 /* The present architecture without the plan's optional parts takes the place of the present way if
  * it meets more, or as much for less, or if those parts are forbidden or exceed the budget. False
  * when the user interrupted it. */
@@ -378,8 +395,7 @@ static bool try_lean(struct finding *f)
     }
     const int gain = way->budget != lean.built.way.budget
                          ? (int)way->budget - (int)lean.built.way.budget
-                         : cs_score_of(f->goals, way->standings).faults -
-                               cs_score_of(f->goals, lean.built.way.standings).faults;
+                         : gain_over(f->goals, &lean.built.way, way);
     if (way->is_forbidden || gain > 0 ||
         (gain == 0 && cs_prices_compare(&lean.built.way.estimate, &way->estimate) < 0)) {
         const char *note =

@@ -25,8 +25,8 @@ struct cs_upgrade {
     size_t n_changes;
     const char *needs; /* the id of an upgrade that makes it possible, and comes first; NULL */
     struct cs_price price;
-    /* If it moves a witness, and has no price of its own: the id of the purchase that includes that
-     * witness. Else NULL. */
+    /* If it moves a witness or node, and has no price of its own: the id of the purchase that
+     * includes that witness or its server. Else NULL. */
     const char *bought_with;
     bool is_users;      /* the user listed it */
     bool is_correction; /* it returns a harmful setting to a sound value */

@@ -278,6 +278,17 @@ const struct cs_confirmed *cs_search_best(struct cs_search *search)
     }
 }
 
+/* Whether `after` misses a criterion that `before` meets. */
+static bool loses_any(const struct cs_search *search, const struct cs_screened *before,
+                      const struct cs_screened *after)
+{
+    bool loses = false;
+    for (size_t v = 0; v < search->problem.n_goals; v++) {
+        loses |= before->values[v] <= search->limits[v] && after->values[v] > search->limits[v];
+    }
+    return loses;
+}
+
 struct cs_reserve cs_search_reserve(struct cs_search *search, cs_upgrade_set set, size_t subject,
                                     double downtime_us)
 {
@@ -299,8 +310,9 @@ struct cs_reserve cs_search_reserve(struct cs_search *search, cs_upgrade_set set
     const double before = base == NULL ? 0 : base->combination->downtimes[subject].value;
     for (size_t i = 1; before > 0 && i < count; i++) {
         const struct cs_screened *it = cs_screened_of(search, sets[i]);
-        const double saved = it == NULL ? 0
-                                        : 1 - it->combination->downtimes[subject].value / before;
+        const double saved = it == NULL || loses_any(search, base, it)
+                                 ? 0
+                                 : 1 - it->combination->downtimes[subject].value / before;
         if (saved >= least_share && saved > best.share) {
             best = (struct cs_reserve){&search->upgrades->list[cs_first_upgrade(sets[i] & ~set)],
                                        saved, saved * downtime_us};

@@ -39,11 +39,10 @@ struct cs_failure_losses cs_failure_losses_of(struct cs_arena *arena,
         const struct cs_loss_rate rate = failure->hazard == NULL
                                              ? (struct cs_loss_rate){0}
                                              : cs_hazard_loss_rate(design, target, failure->hazard);
-        const cs_time split = cs_split_loss_after(design, target, failure->fault.steps,
-                                                  failure->fault.n_steps, failure->hazard)
-                                  .most;
-        list[i] = (struct cs_failure_loss){failure, split > loss.most ? split : loss.most,
-                                           rate.restored + rate.destroyed};
+        const struct cs_split_loss split = cs_split_loss_after(
+            design, target, failure->fault.steps, failure->fault.n_steps, failure->hazard);
+        list[i] = (struct cs_failure_loss){failure, split.most > loss.most ? split.most : loss.most,
+                                           rate.restored + rate.destroyed, split.needs_swap};
         losses.is_unknown = losses.is_unknown || loss.is_unknown;
     }
     qsort(list, losses.count, sizeof *list, by_gravity);

@@ -8,6 +8,7 @@ struct cs_failure_loss {
     const struct cs_failure *failure;
     cs_time most;    /* microseconds of work; 0: nothing; CS_TIME_MAX: all data */
     double per_year; /* how often it loses more than the target allows; 0 without a rate */
+    bool needs_swap; /* only while the secondary node of a pair leads */
 };
 
 struct cs_failure_losses {

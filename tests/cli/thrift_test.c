@@ -3,16 +3,16 @@
 
 #include "tests/cli/test/suite_support.h"
 
-#define INIT(options) "@ init design d.json --force " options " >o; "
-#define WIDE          " --width 900"
-#define RESERVED                                                                                   \
-    INIT("--template xprotect --recording-servers 3 --failover-recording-servers 1 --target "      \
-         "'Recording=node 5m'")
+#define INIT "@ init design d.json --force "
+#define WIDE " --width 900"
 
 Test(thrift, a_reserved_standby_is_shared_before_another_is_bought)
 {
-    expect(RESERVED "@ assess d.json --years 20 --save e.json" WIDE
-                    " | grep '^  [0-9]  ' | tr -s ' '; echo end",
+    expect(INIT "--template xprotect --recording-servers 3 --failover-recording-servers 1 --target "
+                "'Recording=node 5m'",
+           0, "");
+    expect("@ assess d.json --years 20 --save e.json" WIDE
+           " | grep '^  [0-9]  ' | tr -s ' '; echo end",
            0,
            " 1 Share FOREC1 with the recording servers that have no standby computer hardware "
            "failures no purchase\nend");
@@ -23,76 +23,72 @@ Test(thrift, a_reserved_standby_is_shared_before_another_is_bought)
 Test(thrift, every_architecture_is_tested_against_a_limit_for_hosts)
 {
     expect("for start in '--nodes S --hosts 2 --hypervisor-ha' '--hosts 2 --hypervisor-ha' "
-           "'--hosts 1'; do " INIT(
-               "--template xprotect $start --target 'Log in=host 7m'") "@ compare d.json "
-                                                                       "--architectures --years "
-                                                                       "20" WIDE
-                                                                       " | grep -o -e 'not tested' "
-                                                                       "-e '^  To buy .*'; done | "
-                                                                       "uniq -c | tr -s ' '",
+           "'--hosts 1'; do " INIT "--template xprotect $start --target 'Log in=host 7m' >o; @ "
+           "compare d.json --architectures --years 20" WIDE
+           " | grep -o -e 'not tested' -e '^  To buy .*'; done | uniq -c | tr -s ' '",
            0, " 3 To buy Server, failover licence\n");
 }
 
 Test(thrift, assess_and_compare_advise_the_same_free_setting_for_a_narrow_target)
 {
-    expect(
-        INIT("--template failover-pair --target 'Log in=99.97%'") "for command in assess 'compare "
-                                                                  "--architectures --forbid "
-                                                                  "sql-licence --forbid "
-                                                                  "hypervisor-ha'; do @ $command "
-                                                                  "d.json" WIDE
-                                                                  " | grep -c 'Advised.* Monitor "
-                                                                  "the services.*(saves 1 h a "
-                                                                  "year; no purchase)'; done",
-        0, "1\n1\n");
+    expect(INIT "--template failover-pair --target 'Log in=99.97%'", 0, "");
+    expect("for command in assess 'compare --architectures --forbid sql-licence --forbid "
+           "hypervisor-ha'; do @ $command d.json" WIDE
+           " | grep -c 'Advised.* Monitor the services.*(saves 1 h a year; no purchase)'; done",
+           0, "1\n1\n");
     expect("@ assess d.json --target 'Log in=99%' --years 50 | grep -c Advised", 1, "0\n");
 }
 
 Test(thrift, a_missing_price_does_not_make_a_node_cheaper_than_a_witness)
 {
-    expect(INIT("--witness none") "@ check d.json --set 'Costs={\"node\":9000}'" WIDE
-                                  " | grep -oE '(Add|Use) a (file share )?witness'",
+    expect(INIT "--witness none", 0, "");
+    expect("@ check d.json --set 'Costs={\"node\":9000}'" WIDE
+           " | grep -oE '(Add|Use) a (file share )?witness'",
            0, "witness");
 }
 
 Test(thrift, the_price_of_a_mirrors_witness_is_not_called_unused)
 {
+    expect(INIT "--template xprotect --rooms 2 --target 'Log in=99%'", 0, "");
     expect(
-        INIT("--template xprotect --rooms 2 --target 'Log in=99%'") "@ assess d.json --years 20 "
-                                                                    "--set "
-                                                                    "'Costs={\"mirror-witness\":"
-                                                                    "900,\"storage-path\":5}'" WIDE,
+        "@ assess d.json --years 20 --set 'Costs={\"mirror-witness\":900,\"storage-path\":5}'" WIDE,
         0, "uses: storage-path.");
 }
 
 Test(thrift, a_choice_by_cost_names_the_cheaper_design)
 {
-    expect(INIT("--template sql") "@ init design e.json --template sql --nodes N1,N2,N3 >o; @ "
-                                  "compare d.json e.json --years 100" WIDE,
+    expect(INIT "--template sql", 0, "");
+    expect("@ init design e.json --template sql --nodes N1,N2,N3 >o; @ compare d.json e.json "
+           "--years 100" WIDE,
            0, "A costs less than B.");
 }
 
 Test(thrift, an_untried_remedy_leaves_room_for_another)
 {
-    expect(
-        INIT(
-            "--template xprotect --hosts 2 --controllers 2 --target 'Log in=host 5m'") "@ "
-                                                                                       "weak-"
-                                                                                       "points "
-                                                                                       "d.json "
-                                                                                       "--single-"
-                                                                                       "only" WIDE
-                                                                                       " | grep -c "
-                                                                                       "'starts on "
-                                                                                       "every "
-                                                                                       "node'",
-        0, "1\n");
+    expect(INIT "--template xprotect --hosts 2 --controllers 2 --target 'Log in=host 5m'", 0, "");
+    expect("@ weak-points d.json --single-only" WIDE " | grep -c 'starts on every node'", 0, "1\n");
 }
 
 Test(thrift, a_price_that_nothing_adds_up_may_have_another_currency)
 {
     expect("@ init design d.json --template failover-pair --target 'Log in=99%'", 0, "");
-    expect("@ assess d.json --years 20 "
-           "--set 'Costs={\"standby\":\"EUR 6400\",\"mirror-witness\":\"USD 900\"}'",
+    expect("@ assess d.json --years 20 --set 'Costs={\"standby\":\"EUR "
+           "6400\",\"mirror-witness\":\"USD 900\"}'",
            0, "meets its target");
+}
+
+Test(thrift, a_new_host_costs_a_server_and_is_bought_once)
+{
+    expect(INIT "--template xprotect --hosts 1 --target 'Log in=host 7m'", 0, "");
+    expect("@ assess d.json --years 20 --price node=8000" WIDE, 1, "With 1 change for 8,000,");
+    expect(
+        "@ compare d.json --architectures --years 20 --price node=8000 --price shared-storage=500 "
+        "--price heartbeat-network=40 --price sql-licence=3" WIDE " | tr -s ' '",
+        0, "Cluster (revised) 8,543 Standard");
+}
+
+Test(thrift, check_names_a_purchase_once)
+{
+    expect(INIT "--witness none", 0, "");
+    expect("@ check d.json" WIDE, 0, "can stop it. As for no. 1.");
 }

@@ -79,6 +79,9 @@ const char *cs_way_loss_run(struct cs_arena *arena, const struct cs_sizing_compa
                         cs_arena_printf(arena, "%s after %s", way->loss.repair,
                                         cs_duration_text(way->loss.most, span, sizeof span)));
     }
+    for (size_t i = 0; way->loss.placement != NULL && i < way->loss.placement->n_changes; i++) {
+        cs_shell_option(&command, "set", way->loss.placement->changes[i]);
+    }
     cs_shell_option(&command, "target", "Configuration=data loss 0s");
     return cs_text_keep(arena, &command);
 }

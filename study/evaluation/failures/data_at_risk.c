@@ -55,6 +55,9 @@ struct cs_data_at_risk cs_data_at_risk(struct cs_arena *arena, const struct cs_w
                 .type = it->after,
                 .most = losses.list[i].most,
                 .is_unknown = is_unknown,
+                .placement = losses.list[i].needs_swap
+                                 ? cs_swapped_pair(arena, search->scenario->design)
+                                 : NULL,
                 .repair = cs_arena_strdup(arena,
                                           it->after == CS_AFTER_NETWORK ? it->repair.name : NULL)};
         }

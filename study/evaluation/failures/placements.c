@@ -72,31 +72,34 @@ static const char *as_value(struct cs_arena *arena, const char *name)
     return strspn(name, "0123456789-") > 0 ? cs_arena_printf(arena, "\"%s\"", name) : name;
 }
 
-/* A pair has no roles: its only other placement is that with the nodes swapped. */
-static void add_swapped_pair(struct cs_placements *all, size_t times)
+const struct cs_placement *cs_swapped_pair(struct cs_arena *arena, const struct cs_design *design)
 {
     static const char *const members[CS_PAIR_NODES] = {"Secondary", "Primary"};
-    const struct cs_design *design = all->design;
-    const char **changes = CS_NEW_ARRAY(all->arena, const char *, CS_PAIR_NODES);
+    const char **changes = CS_NEW_ARRAY(arena, const char *, CS_PAIR_NODES);
     for (int n = 0; n < CS_PAIR_NODES; n++) {
         changes[n] = cs_arena_printf(
-            all->arena, "ManagementServerFailover.%s=%s", members[n],
-            as_value(all->arena, design->computers[design->pair.computers[n]].name));
+            arena, "ManagementServerFailover.%s=%s", members[n],
+            as_value(arena, design->computers[design->pair.computers[n]].name));
     }
     const char *where = CS_FILLED(
-        all->arena, cs_languages[0], CS_T_ON_MACHINE,
+        arena, cs_languages[0], CS_T_ON_MACHINE,
         {"name", design->computers[design->pair.computers[CS_SECONDARY]].name});
     const struct cs_placement placement = {
         .is_pair_swapped = true,
         .changes = changes,
         .n_changes = CS_PAIR_NODES,
-        .condition = CS_FILLED(all->arena, cs_languages[0], CS_T_FINDING_ROLE_RUNS,
-                               {"role", "XProtect"}, {"where", where})};
+        .condition = CS_FILLED(arena, cs_languages[0], CS_T_FINDING_ROLE_RUNS, {"role", "XProtect"},
+                               {"where", where})};
+    return CS_COPY_ARRAY(arena, &placement, 1);
+}
+
+static void add_swapped_pair(struct cs_placements *all, size_t times)
+{
     all->drawn->times -= times;
     all->drawn[all->count++] = (struct drawn){
         .owners = all->drawn->owners,
         .times = times,
-        .placement = CS_COPY_ARRAY(all->arena, &placement, 1)};
+        .placement = cs_swapped_pair(all->arena, all->design)};
 }
 
 struct cs_placements *cs_placements_of(struct cs_arena *arena, const struct cs_scenario *scenario)

@@ -20,6 +20,9 @@ struct cs_placement_choice {
     size_t count;
 };
 
+/* A pair has no roles: its only other placement is that with the nodes swapped. The arena's. */
+const struct cs_placement *cs_swapped_pair(struct cs_arena *arena, const struct cs_design *design);
+
 struct cs_placements;
 
 /* They depend on the design alone. All is the arena's. */

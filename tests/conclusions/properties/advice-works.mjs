@@ -68,6 +68,12 @@ function replaysWith(design, advice) {
 function printedEffect({ design }, expect) {
     for (const advice of recommendationsOf(design).filter(({ service }) => service)) {
         const runs = replaysWith(design, advice);
+        if (advice.id === 'measure') { // it changes nothing: its figures are the ends of a range
+            const longest = serviceIn(runs[0], advice.service)?.longest_us ?? 0;
+            expect(advice.before_us <= longest && longest <= advice.after_us,
+                `${time(longest)} is outside the range of "${advice.title}"`, advice, ...runs);
+            continue;
+        }
         const found = runs.map(run => serviceIn(run, advice.service)?.total_us ?? 0);
         expect(found.includes(advice.after_us), `"${advice.title}" promises ${time(advice.after_us)} for ` +
             `${advice.service}, and gives ${found.map(time)}`, advice, ...runs);
