@@ -22,23 +22,28 @@ struct misses {
     size_t count;
 };
 
+/* Or the failure of an identical server that was simulated in its place; NULL. */
 static const struct cs_weak_failure *find_failure(const struct cs_weak_points *points,
                                                   const char *name)
 {
     for (size_t i = 0; i < points->n_failures; i++) {
         if (strcmp(points->failures[i].name, name) == 0) {
-            return &points->failures[i];
+            return points->failures[i].simulated_as;
         }
     }
     return NULL;
 }
 
+/* The failure of an identical server interrupts another service of the same family. */
 static const struct cs_weak_outage *find_outage(const struct cs_weak_failure *failure,
-                                                const char *service)
+                                                const struct miss *miss)
 {
+    const char *service = miss->outage->service->id;
+    const bool is_own = strcmp(failure->name, miss->failure->name) == 0;
     for (size_t i = 0; i < failure->n_outages; i++) {
         const struct cs_weak_outage *outage = &failure->outages[i];
-        if (strcmp(outage->service->id, service) == 0) {
+        if (is_own ? strcmp(outage->service->id, service) == 0
+                   : cs_is_same_service_family(outage->service->id, service)) {
             return outage;
         }
     }
@@ -69,7 +74,7 @@ static void describe(const struct misses *misses, struct miss *miss, int side)
                                                                    : CS_T_WEAK_NOT_SIMULATED);
         return;
     }
-    const struct cs_weak_outage *outage = find_outage(failure, miss->outage->service->id);
+    const struct cs_weak_outage *outage = find_outage(failure, miss);
     miss->missed[side] = outage != NULL && outage->missed;
     miss->texts[side] = outage == NULL ? cs_doc_fixed(document, CS_T_NO_OUTAGE)
                                        : cs_weak_worst(&misses->words, outage);

@@ -289,6 +289,33 @@ static int by_record(const void *a, const void *b)
                                          : (int)left->kind - (int)right->kind;
 }
 
+static bool is_of_core_group(const struct cs_story *story, const struct cs_record *record)
+{
+    const struct cs_told *told = cs_story_entity(story, record->subject);
+    told = told != NULL && told->is_resource && told->container != NULL
+               ? cs_story_entity(story, told->container)
+               : told;
+    return told != NULL && told->is_core_group;
+}
+
+/* Where a role reaches a limit, the core group's own attempts only distract from that. */
+static void drop_core_attempts(struct teller *teller)
+{
+    const struct item *end = teller->items + teller->count;
+    bool stops_role = false;
+    for (const struct item *it = teller->items; it < end && !stops_role; it++) {
+        stops_role = it->kind == CS_EVENT_LIMIT && !is_of_core_group(teller->story, it->record);
+    }
+    teller->count = 0;
+    for (const struct item *it = teller->items; it < end; it++) {
+        const bool is_attempt = it->kind == CS_EVENT_RESTART || it->kind == CS_EVENT_LIMIT ||
+                                it->kind == CS_EVENT_RETRY;
+        if (!stops_role || !is_attempt || !is_of_core_group(teller->story, it->record)) {
+            teller->items[teller->count++] = *it;
+        }
+    }
+}
+
 static void find_items(struct teller *teller)
 {
     const struct cs_trace *trace = teller->story->trace;
@@ -304,6 +331,7 @@ static void find_items(struct teller *teller)
                                       : kind_of(teller->story, record);
         add(teller, kind, kind == CS_EVENT_KINDS ? NULL : record, NULL);
     }
+    drop_core_attempts(teller);
     add_services(teller);
     add_endings(teller);
     qsort(teller->items, teller->count, sizeof *teller->items, by_record);
@@ -386,10 +414,6 @@ static bool is_companion(const struct teller *teller, const struct item *one,
     }
     if (one->kind != other->kind || !cs_same_text(a->what, b->what) ||
         cs_same_text(subject_of(one), subject_of(other))) {
-        return false;
-    }
-    const struct cs_told *told = cs_story_entity(teller->story, a->subject);
-    if (told != NULL && told->is_core_group) { /* it would hide a role that matters more */
         return false;
     }
     if (is_deed(one->kind)) {

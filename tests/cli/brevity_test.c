@@ -139,3 +139,13 @@ Test(brevity, a_change_of_the_choice_is_not_repeated_as_an_option)
            "grep -o 'Monitor the services' | wc -l",
            0, "1\n");
 }
+
+Test(brevity, the_core_group_is_left_out_where_a_role_has_the_same_story)
+{
+    expect("@ init design d.json --template sql", 0, "");
+    expect("@ run d.json --fault FailStorage --width 900 | tee o", 0,
+           "Role SQL Server remains Failed");
+    expect("grep -c 'Cluster Group' o", 1, "0\n");
+    expect("@ run d.json --fault 'FailDisk Witness' --width 900", 0,
+           "Role Cluster Group remains Failed");
+}

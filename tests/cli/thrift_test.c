@@ -92,3 +92,21 @@ Test(thrift, check_names_a_purchase_once)
     expect(INIT "--witness none", 0, "");
     expect("@ check d.json" WIDE, 0, "can stop it. As for no. 1.");
 }
+
+Test(thrift, a_campaigns_advice_has_its_price_once)
+{
+    expect(INIT "--template sql", 0, "");
+    expect("@ campaign d.json --years 100 --set 'Costs={\"controller\":4321}' --report r.md", 0,
+           "");
+    expect("echo times: $(grep -o 4,321 r.md | wc -l)", 0, "times: 1\n");
+}
+
+Test(thrift, servers_that_sharing_makes_identical_have_one_row)
+{
+    expect(INIT "--template xprotect --recording-servers 3 --failover-recording-servers 1 --target "
+                "'Recording=node 5m'",
+           0, "");
+    expect("@ assess d.json --years 20 --report r.md", 1, "Share FOREC1");
+    expect("grep -c 'until repair.*not simulated' r.md", 1, "0\n");
+    expect("grep '(+1 similar).*5 min.*until repair' r.md", 0, "1 min 12 s");
+}
