@@ -410,7 +410,7 @@ static bool can_agree(const struct cs_world *w, cs_nodes set)
         {
             reached |= cs_member_runs(w, other) && cs_nodes_talk(w, n, other) ? cs_one(other) : 0;
         }
-        if (reached != 0 && cs_have_quorum(w, reached, false)) {
+        if (cs_have_quorum(w, reached, false)) {
             return true;
         }
     }

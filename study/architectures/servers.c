@@ -7,8 +7,8 @@
 static bool limits_host_failures(const struct cs_design *design)
 {
     bool does = false;
-    for (const struct cs_service_target *it = design->targets;
-         it < design->targets + design->n_targets; it++) {
+    for (int i = 0; i < design->n_targets; i++) {
+        const struct cs_service_target *it = &design->targets[i];
         does |= it->after[CS_AFTER_HOST] > 0 && cs_client_of(it->subject) != CS_CLIENT_RECORDING;
     }
     return does;
