@@ -82,19 +82,6 @@ static const char *place_of(const struct screen *screen, const struct cs_design_
                                  (unsigned)finding->line);
 }
 
-/* A price that is shown twice reads like two purchases. */
-static const char *step_of(const struct screen *screen, const struct cs_review_summary *summary,
-                           const struct cs_review_item *item)
-{
-    for (const struct cs_review_item *above = summary->checks; above < item; above++) {
-        if (above->is_key && cs_same_text(above->first_step, item->first_step)) {
-            return CS_FILLED(screen->arena, cs_languages[0], CS_T_REVIEW_SAME,
-                             {"number", above->numbers});
-        }
-    }
-    return item->first_step;
-}
-
 static void print_findings(struct cs_paper *paper, const struct screen *screen,
                            const struct cs_review_summary *summary)
 {
@@ -108,8 +95,7 @@ static void print_findings(struct cs_paper *paper, const struct screen *screen,
         const struct cs_cell cells[] = {
             {item->numbers, width, CS_INK_FAINT},
             {cs_arena_printf(screen->arena, "%s, %s: %s. %s.", item->severity,
-                             place_of(screen, item->first), item->found,
-                             step_of(screen, summary, item)),
+                             place_of(screen, item->first), item->found, item->to_do),
              0, CS_INK_PLAIN}};
         if (item->is_key) {
             cs_paper_row(paper, 2, cells, CS_LEN(cells));

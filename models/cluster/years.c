@@ -123,20 +123,24 @@ void cs_hazards_use(struct cs_world *w, struct cs_arena *arena)
 
 /* ---- What a replication begins with ---- */
 
-/* The preferred owner to which the role comes back by itself; CS_NONE: it stays where it is. */
-static int comes_back_to(const struct cs_world *w, int group)
+/* The first preferred owner that can take the role; CS_NONE. */
+static int preferred_owner(const struct cs_world *w, int group)
 {
     const struct cs_group *design = &w->design->groups[group];
     cs_nodes fit = cs_placement_candidates(w, group, ~w->use->homes[group]);
-    if (cs_group_prop(w, group, CS_P_AUTO_FAILBACK_TYPE) != 1) {
-        return CS_NONE;
-    }
     for (int i = 0; i < design->n_preferred; i++) {
         if (cs_has(fit, design->preferred[i])) {
             return design->preferred[i];
         }
     }
     return CS_NONE;
+}
+
+/* The node to which the role comes back by itself; CS_NONE: it stays where it is. */
+static int comes_back_to(const struct cs_world *w, int group)
+{
+    return cs_group_prop(w, group, CS_P_AUTO_FAILBACK_TYPE) == 1 ? preferred_owner(w, group)
+                                                                 : CS_NONE;
 }
 
 /* The node is lost, and somebody else takes what it has. */
@@ -155,8 +159,8 @@ static void hand_on(struct cs_world *w, int node)
 static void form_again(struct cs_world *w)
 {
     for (int g = 0; g < w->design->n_groups; g++) {
-        const struct cs_group *group = &w->design->groups[g];
-        const int node = group->n_preferred > 0 ? group->preferred[0] : w->use->only_voter;
+        const int preferred = preferred_owner(w, g);
+        const int node = preferred != CS_NONE ? preferred : w->use->only_voter;
         if (cs_has(cs_placement_candidates(w, g, ~w->use->homes[g]), node)) {
             w->groups[g].owner = (int8_t)node;
         }

@@ -298,19 +298,28 @@ static bool is_of_core_group(const struct cs_story *story, const struct cs_recor
     return told != NULL && told->is_core_group;
 }
 
-/* Where a role reaches a limit, the core group's own attempts only distract from that. */
+/* Whether a role reaches a limit between this item and the next fault. */
+static bool stops_role(const struct cs_story *story, const struct item *it, const struct item *end)
+{
+    do {
+        if (it->kind == CS_EVENT_LIMIT && !is_of_core_group(story, it->record)) {
+            return true;
+        }
+    } while (++it < end && it->kind != CS_EVENT_FAULT);
+    return false;
+}
+
+/* After a fault that stops a role, the core group's own attempts only distract from that. */
 static void drop_core_attempts(struct teller *teller)
 {
     const struct item *end = teller->items + teller->count;
-    bool stops_role = false;
-    for (const struct item *it = teller->items; it < end && !stops_role; it++) {
-        stops_role = it->kind == CS_EVENT_LIMIT && !is_of_core_group(teller->story, it->record);
-    }
+    bool drops = false;
     teller->count = 0;
     for (const struct item *it = teller->items; it < end; it++) {
         const bool is_attempt = it->kind == CS_EVENT_RESTART || it->kind == CS_EVENT_LIMIT ||
                                 it->kind == CS_EVENT_RETRY;
-        if (!stops_role || !is_attempt || !is_of_core_group(teller->story, it->record)) {
+        drops = it->kind == CS_EVENT_FAULT ? stops_role(teller->story, it, end) : drops;
+        if (!drops || !is_attempt || !is_of_core_group(teller->story, it->record)) {
             teller->items[teller->count++] = *it;
         }
     }

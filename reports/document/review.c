@@ -26,29 +26,6 @@ const char *cs_design_gap_text(struct cs_arena *arena, const struct cs_language 
                      {"step", gap->what_to_do}, {"word", gap->word});
 }
 
-static bool is_purchase(const struct cs_review_item *row)
-{
-    const struct cs_advice *remedy = row->first->remedy;
-    return remedy != NULL && remedy->n_changes > 0 && remedy->purchases > 0 &&
-           row->first->cost == NULL;
-}
-
-static const char *remedy_of(const struct cs_review_item *row)
-{
-    return is_purchase(row) ? row->first_step : row->first->what_to_do;
-}
-
-/* The remedy; that of the row above is not repeated. */
-static const char *to_do_text(const struct cs_document *document, const struct cs_review_item *row,
-                              const struct cs_review_item *first)
-{
-    const bool differs = row->first->cost != NULL || first->first->cost != NULL ||
-                         (is_purchase(first) && !cs_same_text(remedy_of(row), remedy_of(first)));
-    return row == first || differs ? remedy_of(row)
-                                   : CS_FILLED(document->arena, document->cover->language,
-                                               CS_T_REVIEW_SAME, {"number", first->numbers});
-}
-
 uint64_t cs_doc_findings(struct cs_document *document, const struct cs_review_summary *summary)
 {
     const struct cs_column columns[] = {
@@ -57,16 +34,14 @@ uint64_t cs_doc_findings(struct cs_document *document, const struct cs_review_su
         {cs_doc_fixed(document, CS_T_REVIEW_TO_DO), CS_ALIGN_START, 7},
         {cs_doc_fixed(document, CS_T_REVIEW_RISK), CS_ALIGN_START, 3},
         {cs_doc_fixed(document, CS_T_SOURCE), CS_ALIGN_START, 4}};
-    const struct cs_review_item *first = summary->rows;
     uint64_t used = 0;
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t i = 0; i < summary->n_rows; i++) {
         const struct cs_review_item *row = &summary->rows[i];
         const struct cs_design_check *check = row->first->check;
-        first = first->first->check == check ? first : row;
         cs_doc_add(document, row->numbers, CS_INK_PLAIN, 0);
         cs_doc_add(document, row->found, CS_INK_PLAIN, 0);
-        cs_doc_add(document, to_do_text(document, row, first), CS_INK_PLAIN, 0);
+        cs_doc_add(document, row->to_do, CS_INK_PLAIN, 0);
         cs_doc_add(document,
                    CS_FILLED(document->arena, document->cover->language, CS_T_REVIEW_RATED,
                              {"severity", row->severity}, {"risk", row->risk}),

@@ -161,6 +161,17 @@ static struct cs_review_item item_of(const struct making *making,
         .risk = making->language->texts[risks[check->impact - 1]]};
 }
 
+/* Refers to an item above with the same remedy: a price shown twice reads like two purchases. */
+static void set_to_do(const struct making *making, const struct cs_review_item *above,
+                      struct cs_review_item *item, const char *remedy)
+{
+    while (above < item && !cs_same_text(above->to_do, remedy)) {
+        above++;
+    }
+    item->to_do = above == item ? remedy
+                                : SAID(making, CS_T_REVIEW_SAME, {"number", above->numbers});
+}
+
 static void add_rows(const struct making *making, const struct cs_design_finding *first,
                      size_t count)
 {
@@ -175,8 +186,12 @@ static void add_rows(const struct making *making, const struct cs_design_finding
                   : count > MOST                                                            ? MOST
                                                                                             : count;
     for (size_t i = 0; i < rows; i++) {
-        summary->rows[summary->n_rows++] = item_of(making, &first[i], i + 1 < rows ? 1 : count - i,
-                                                   NAMES_IN_TABLE);
+        const struct cs_advice *remedy = first[i].remedy;
+        const bool is_purchase = remedy != NULL && remedy->n_changes > 0 && remedy->purchases > 0 &&
+                                 first[i].cost == NULL;
+        struct cs_review_item *row = &summary->rows[summary->n_rows++];
+        *row = item_of(making, &first[i], i + 1 < rows ? 1 : count - i, NAMES_IN_TABLE);
+        set_to_do(making, summary->rows, row, is_purchase ? row->first_step : first[i].what_to_do);
     }
 }
 
@@ -228,6 +243,11 @@ static void choose_key_items(const struct making *making)
                 count += item->is_key && !item->is_risk;
                 left[priority] += item->is_key ? 0 : item->count;
             }
+        }
+    }
+    for (size_t i = 0; i < summary->n_checks; i++) {
+        if (summary->checks[i].is_key) {
+            set_to_do(making, summary->checks, &summary->checks[i], summary->checks[i].first_step);
         }
     }
     const char *counts = counts_text(making, left);

@@ -14,6 +14,7 @@ struct cs_review_item {
     const char *numbers;    /* "7", "7-8" */
     const char *found;      /* "Node N2 is not joined to a domain (also: N3, N4)" */
     const char *first_step; /* the remedy without its reason, but with its cost */
+    const char *to_do;      /* of a row or key item: its remedy, or "As for no. 1" */
     const char *severity;   /* "Warning" */
     const char *risk;       /* "More or longer failovers" */
     bool is_risk;           /* one of the largest */

@@ -31,7 +31,11 @@ static void give_hosts(struct cs_sketch *sketch)
     struct cs_edit *edit = sketch->edit;
     for (int i = 0; i < (sketch->way == CS_WAY_SINGLE ? 1 : edit->n_slots); i++) {
         struct cs_slot *slot = &edit->slots[i];
-        if (slot->host == NULL || (i == 1 && slot->host == edit->slots[0].host)) {
+        bool needs_host = slot->host == NULL;
+        for (int k = 0; k < i; k++) {
+            needs_host |= slot->host == edit->slots[k].host;
+        }
+        if (needs_host) {
             slot->host = cs_edit_host(edit, slot->place);
         }
         if (sketch->keeps_cluster) {

@@ -31,7 +31,7 @@ static bool is_bought(const struct cs_way *way, const char *id)
 {
     bool is = false;
     for (size_t i = 0; i < way->n_purchases; i++) {
-        is = is || cs_same_name(way->purchases[i].id, id);
+        is = is || cs_names_remedy(id, way->purchases[i].id);
     }
     return is;
 }

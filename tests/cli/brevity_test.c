@@ -149,3 +149,11 @@ Test(brevity, the_core_group_is_left_out_where_a_role_has_the_same_story)
     expect("@ run d.json --fault 'FailDisk Witness' --width 900", 0,
            "Role Cluster Group remains Failed");
 }
+
+Test(brevity, the_core_group_keeps_the_story_of_its_own_fault)
+{
+    expect("@ init design d.json --template sql", 0, "");
+    expect("@ run d.json --fault 'FailDisk Witness' --fault 'FailDisk Data after 30m' --until 1h "
+           "--width 900",
+           0, "Role Cluster Group remains Failed");
+}

@@ -110,3 +110,9 @@ Test(thrift, servers_that_sharing_makes_identical_have_one_row)
     expect("grep -c 'until repair.*not simulated' r.md", 1, "0\n");
     expect("grep '(+1 similar).*5 min.*until repair' r.md", 0, "1 min 12 s");
 }
+
+Test(thrift, a_review_document_names_a_purchase_once_in_its_table)
+{
+    expect(INIT "--witness none", 0, "");
+    expect("@ check d.json --report r.md >o; grep '^| ' r.md", 0, "| As for no. 1 |");
+}
