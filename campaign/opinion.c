@@ -20,16 +20,12 @@ static const struct cs_hazard *hazard_of(const struct opinion *o, int failure)
 
 /* ---- The chain ---- */
 
-static double share(const struct opinion *o, const double *sums, const struct cs_state_costs *costs,
-                    int place)
+static struct cs_state_cost share(const struct opinion *o, const struct cs_state_costs *costs,
+                                  int place)
 {
     int count = 0;
     const int *members = cs_measures_members(o->campaign->measures, &place, &count);
-    double sum = 0.0;
-    for (int i = 0; costs->tries != 0.0 && i < count; i++) {
-        sum += sums[members[i]] / costs->tries;
-    }
-    return sum / count;
+    return cs_state_cost_of(costs, members, count);
 }
 
 static const struct cs_state_costs *struck(const struct opinion *o, int state, int failure)
@@ -50,8 +46,8 @@ static double out_in(const struct opinion *o, int state, int service, bool later
     double out = 0.0, sum = 0.0;
     for (int i = 0; i < now->size; i++) {
         int last = now->failures[i];
-        const struct cs_state_costs *c = struck(o, now->without[i], last);
-        out += o->states->repairs[last] * share(o, later ? c->later : c->out, c, service);
+        const struct cs_state_cost cost = share(o, struck(o, now->without[i], last), service);
+        out += o->states->repairs[last] * (later ? cost.later : cost.out);
         sum += o->states->repairs[last];
     }
     return now->size == 0 ? 0.0 : out / sum;
@@ -100,14 +96,14 @@ static struct expected expect(const struct opinion *o, int service,
         for (int i = 0; s < states->n_open && i < states->n; i++) {
             const struct cs_state_costs *c = struck(o, s, i);
             parts->struck[s * states->n + i] = add_loss(&year, o->pi[s] * states->strikes[i],
-                                                        share(o, c->extra, c, service));
+                                                        share(o, c, service).extra);
         }
         double left = 0.0; /* the rate at which the state is left */
         for (int i = 0; i < now->size; i++) {
             const struct cs_state_costs *c = mended(o, s, i);
             double rate = states->repairs[now->failures[i]];
             parts->mended[s * CS_STATE_DEPTH + i] = add_loss(&year, o->pi[s] * rate,
-                                                             share(o, c->extra, c, service));
+                                                             share(o, c, service).extra);
             left += rate;
         }
         const double soon = out_in(o, s, service, false);
@@ -168,7 +164,7 @@ static double unknown_of_ages(const struct opinion *o, int service)
             continue;
         }
         const struct cs_state_costs *strike = struck(o, 0, i);
-        double cost = o->pi[0] * o->states->strikes[i] * share(o, strike->extra, strike, service);
+        double cost = o->pi[0] * o->states->strikes[i] * share(o, strike, service).extra;
         int with = i < o->states->n_lasting ? o->states->with[i] : CS_NONE;
         time += cost < 0.0 ? -cost : cost;
         time += with == CS_NONE ? 0.0 : o->pi[with] * out_in(o, with, service, false);
@@ -212,7 +208,7 @@ static double drawn(const struct opinion *o, int service)
     double variance = 0.0;
     for (int i = 0; i < o->states->n_lasting; i++) {
         const struct cs_state_costs *c = struck(o, 0, i);
-        double out = share(o, c->out, c, service);
+        double out = share(o, c, service).out;
         double time = o->pi[o->states->with[i]] * (double)CS_YEAR;
         variance += out > 0.0 && out < 1.0 ? time * time * out * (1.0 - out) / c->tries : 0.0;
     }

@@ -1,6 +1,8 @@
 /* campaign/states.c: see states.h. */
 #include "campaign/states.h"
 
+#include <string.h>
+
 #include "campaign/engine.h"
 #include "campaign/single_costs.h"
 #include "models/actions/actions.h"
@@ -26,6 +28,7 @@ enum {
 
 struct asker {
     struct cs_arena *arena;
+    struct cs_arena *lasting; /* of the result */
     struct cs_states *states;
     struct cs_engine *engine;
     struct cs_tally *scrap;
@@ -137,27 +140,51 @@ static void list_states(struct cs_arena *arena, struct cs_states *states)
 
 /* ---- What the model says ---- */
 
-static struct cs_state_costs costs_new(struct cs_arena *arena, const struct cs_states *states)
+/* The place that the service has in the list, or would have. */
+static size_t place_of(const struct cs_state_costs *costs, int service)
 {
-    size_t n = (size_t)states->n_services + 1;
-    return (struct cs_state_costs){.extra = CS_NEW_ARRAY(arena, double, n),
-                                   .out = CS_NEW_ARRAY(arena, double, n),
-                                   .later = CS_NEW_ARRAY(arena, double, n)};
-}
-
-static void make_costs(struct cs_arena *arena, struct cs_states *states)
-{
-    int strikes = states->n_open * states->n, repairs = states->count * CS_STATE_DEPTH;
-    states->struck = CS_NEW_ARRAY(arena, struct cs_state_costs, (size_t)strikes);
-    states->mended = CS_NEW_ARRAY(arena, struct cs_state_costs, (size_t)repairs);
-    for (int i = 0; i < strikes; i++) {
-        states->struck[i] = costs_new(arena, states);
-    }
-    for (int s = 0; s < states->count; s++) {
-        for (int i = 0; i < states->all[s].size; i++) {
-            states->mended[s * CS_STATE_DEPTH + i] = costs_new(arena, states);
+    size_t low = 0, high = costs->count;
+    while (low < high) {
+        const size_t middle = (low + high) / 2;
+        if (costs->list[middle].service < service) {
+            low = middle + 1;
+        } else {
+            high = middle;
         }
     }
+    return low;
+}
+
+struct cs_state_cost cs_state_cost_of(const struct cs_state_costs *costs, const int *services,
+                                      int count)
+{
+    struct cs_state_cost sum = {0};
+    for (int i = 0; i < count; i++) {
+        const size_t at = place_of(costs, services[i]);
+        if (at < costs->count && costs->list[at].service == services[i]) {
+            sum.extra += costs->list[at].extra / costs->tries;
+            sum.out += costs->list[at].out / costs->tries;
+            sum.later += costs->list[at].later / costs->tries;
+        }
+    }
+    return (struct cs_state_cost){*services, sum.extra / count, sum.out / count, sum.later / count};
+}
+
+/* The service's entry, which is made when it is new. The list doubles at each power of two. */
+static struct cs_state_cost *entry_of(const struct asker *a, struct cs_state_costs *costs,
+                                      int service)
+{
+    const size_t at = place_of(costs, service), count = costs->count;
+    if (at == count || costs->list[at].service != service) {
+        if ((count & (count - 1)) == 0) {
+            costs->list = cs_arena_grow(a->lasting, costs->list, count, 2 * count + 1,
+                                        sizeof *costs->list);
+        }
+        memmove(&costs->list[at + 1], &costs->list[at], (count - at) * sizeof *costs->list);
+        costs->list[at] = (struct cs_state_cost){.service = service};
+        costs->count++;
+    }
+    return &costs->list[at];
 }
 
 static void run_until(struct asker *a, cs_time until)
@@ -196,11 +223,15 @@ static void add_costs(const struct asker *a, double tries, struct cs_state_costs
     const struct cs_outage_run *now = e->observer->services;
     cs_time begin = e->observer->from;
     for (int s = 0; s < a->states->n_services; s++) {
+        if (!now[s].out && e->sample->services[s].downtime == 0) {
+            continue;
+        }
+        struct cs_state_cost *cost = entry_of(a, costs, s);
         cs_time since = now[s].since > begin ? now[s].since : begin;
         double lost = cs_time_value(e->sample->services[s].downtime) +
                       (now[s].out ? (double)(begin + a->settles - since) : 0.0);
-        costs->extra[s] += tries * (lost - (now[s].out ? (double)a->settles : 0.0));
-        costs->out[s] += tries * now[s].out;
+        cost->extra += tries * (lost - (now[s].out ? (double)a->settles : 0.0));
+        cost->out += tries * now[s].out;
     }
     costs->tries += tries;
     costs->is_sample = costs->is_sample || tries > 1.0;
@@ -325,7 +356,9 @@ static void try_failure(struct asker *a, int state, int failure, uint32_t draw, 
     }
     run_until(a, cs_world_now(a->engine->w) + LATER);
     for (int s = 0; s < states->n_services; s++) {
-        struck->later[s] += tries * a->engine->observer->services[s].out;
+        if (a->engine->observer->services[s].out) {
+            entry_of(a, struck, s)->later += tries;
+        }
     }
     run_until(a, cs_world_now(a->engine->w) + SETTLES * draw / a->draws);
     int with = states->with[state * states->n_lasting + failure];
@@ -397,9 +430,13 @@ struct cs_states *cs_states_ask(struct cs_arena *arena, const struct cs_campaign
     }
     list_states(arena, states);
     uint32_t enough = TRIES / (uint32_t)states->n;
-    make_costs(arena, states);
+    states->struck = CS_NEW_ARRAY(arena, struct cs_state_costs,
+                                  (size_t)states->n_open * (size_t)states->n);
+    states->mended = CS_NEW_ARRAY(arena, struct cs_state_costs,
+                                  (size_t)states->count * CS_STATE_DEPTH);
     struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
     struct asker a = {.arena = scratch,
+                      .lasting = arena,
                       .states = states,
                       .engine = cs_engine_with_blockers(scratch, &plain, CS_TRACE_NO_BLOCKERS),
                       .scrap = cs_campaign_tally(scratch, campaign),

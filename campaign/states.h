@@ -10,15 +10,24 @@
 
 enum { CS_STATE_DEPTH = 3 }; /* failures at a time, at most */
 
-/* What follows from a failure that strikes or is mended, summed up over all tries. By service. */
+/* What a failure that strikes or is mended costs a service, summed up over all tries. */
+struct cs_state_cost {
+    int service;
+    double extra; /* microseconds without it while all settles, beyond what the new state costs */
+    double out;   /* tries in which it is out in the new state … */
+    double later; /* … and still, or only then, much later */
+};
+
 struct cs_state_costs {
     double tries;   /* one that stands for several counts, in all sums, for as many */
     bool is_sample; /* not every draw was tried: the times in `extra` are less precise */
-    double *extra;  /* microseconds without it while all settles, beyond what the new state costs
-                       anyway */
-    double *out;    /* tries in which it is out in the new state … */
-    double *later;  /* … and still, or only then, much later */
+    struct cs_state_cost *list; /* of the services that it affects, in their order */
+    size_t count;
 };
+
+/* The mean cost of one try for the `count` (at least one) services. */
+struct cs_state_cost cs_state_cost_of(const struct cs_state_costs *costs, const int *services,
+                                      int count);
 
 struct cs_states {
     int n_services;

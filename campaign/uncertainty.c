@@ -35,7 +35,8 @@ struct cs_uncertainty {
     double *factors;     /* by input: so many times as long is its time at present */
     struct lump *lumps;
     struct term *terms;
-    int n_lumps, n_terms;
+    int *firsts; /* of the failures that have the same inputs */
+    int n_lumps, n_terms, n_firsts;
     int *lasts, *struck, *mended; /* the term of each part (struct cs_state_parts) */
 };
 
@@ -48,7 +49,7 @@ struct cs_rescaling {
     double scale;          /* of their sum */
     double planned;
     double overlaps;
-    double *shares; /* of those, by failure: it has the share of all with its inputs */
+    double *shares; /* of those, by `firsts` */
 };
 
 static const struct cs_hazard *hazard_of(const struct cs_uncertainty *u, int failure)
@@ -92,6 +93,18 @@ static int term_of(struct cs_uncertainty *u, int lump, int input)
     return u->n_terms++;
 }
 
+/* The same for the failure's place in `firsts`. */
+static int first_of(struct cs_uncertainty *u, int failure)
+{
+    for (int i = 0; i < u->n_firsts; i++) {
+        if (have_same_inputs(u, u->firsts[i], failure)) {
+            return i;
+        }
+    }
+    u->firsts[u->n_firsts] = failure;
+    return u->n_firsts++;
+}
+
 static void find_terms(struct cs_uncertainty *u, const double *time)
 {
     const struct cs_states *states = u->states;
@@ -99,6 +112,7 @@ static void find_terms(struct cs_uncertainty *u, const double *time)
     size_t strikes = (size_t)states->n_open * (size_t)states->n;
     u->lumps = CS_NEW_ARRAY(u->arena, struct lump, count);
     u->terms = CS_NEW_ARRAY(u->arena, struct term, count + strikes + repairs);
+    u->firsts = CS_NEW_ARRAY(u->arena, int, (size_t)states->n);
     u->lasts = CS_NEW_ARRAY(u->arena, int, count);
     u->struck = CS_NEW_ARRAY(u->arena, int, strikes);
     u->mended = CS_NEW_ARRAY(u->arena, int, repairs);
@@ -196,9 +210,10 @@ static double downtime(const struct cs_rescaling *it)
                    (term->input == CS_NONE ? 1.0 : u->factors[term->input]);
         }
     }
-    for (int i = 0; it->overlaps > 0.0 && i < u->states->n; i++) {
+    for (int k = 0; it->overlaps > 0.0 && k < u->n_firsts; k++) {
+        const int i = u->firsts[k];
         const double more = u->lacks_waits ? 1.0 / u->factors[u->inputs.every[i]] : exposure(u, i);
-        overlapping += it->shares[i] > 0.0 ? it->shares[i] * more : 0.0;
+        overlapping += it->shares[k] > 0.0 ? it->shares[k] * more : 0.0;
     }
     /* Of states beyond one failure, the sum of all probabilities has only a part. */
     sum = (sum > 0.0 ? it->scale * sum / (u->states->depth > 1 ? time : 1.0) : 0.0) +
@@ -259,10 +274,7 @@ static bool share_overlaps(struct cs_rescaling *it, const struct cs_state_parts 
     double sum = 0.0;
     it->shares = CS_NEW_ARRAY(it->of->arena, double, (size_t)states->n);
     for (int i = 0; i < states->n; i++) {
-        int first = 0;
-        while (!have_same_inputs(it->of, first, i)) {
-            first++;
-        }
+        const int first = first_of(it->of, i);
         it->shares[first] -= parts->struck[i];
         if (i < states->n_lasting) {
             it->shares[first] -= parts->lasts[states->with[i]] +

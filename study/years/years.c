@@ -431,17 +431,12 @@ static void add_review(struct cs_arena *arena, const struct cs_scenario *scenari
     sizing->review_command = scenario->review_command;
 }
 
-static struct cs_state_costs *walk_costs(struct cs_memo_walk *walk, const struct cs_states *states,
+static struct cs_state_costs *walk_costs(struct cs_memo_walk *walk,
                                          const struct cs_state_costs *list, int count)
 {
-    const size_t size = (size_t)states->n_services * sizeof(double);
     struct cs_state_costs *all = cs_memo_list(walk, list, (size_t)count * sizeof *all);
     for (struct cs_state_costs *it = all; it < all + count; it++) {
-        if (it->extra != NULL) {
-            it->extra = cs_memo_list(walk, it->extra, size);
-            it->out = cs_memo_list(walk, it->out, size);
-            it->later = cs_memo_list(walk, it->later, size);
-        }
+        it->list = cs_memo_list(walk, it->list, it->count * sizeof *it->list);
     }
     return all;
 }
@@ -456,8 +451,8 @@ static void walk_states(struct cs_memo_walk *walk, void *result)
     it->all = cs_memo_list(walk, it->all, (size_t)it->count * sizeof *it->all);
     it->with = cs_memo_list(walk, it->with,
                             (size_t)it->n_open * (size_t)it->n_lasting * sizeof *it->with);
-    it->struck = walk_costs(walk, it, it->struck, it->n_open * it->n);
-    it->mended = walk_costs(walk, it, it->mended, it->count * CS_STATE_DEPTH);
+    it->struck = walk_costs(walk, it->struck, it->n_open * it->n);
+    it->mended = walk_costs(walk, it->mended, it->count * CS_STATE_DEPTH);
 }
 
 /* NULL when nothing fails. */
