@@ -413,7 +413,13 @@ struct member_io {
     struct cs_text *out;
     struct source *in;
     bool without_targets; /* of version 1.0.0 */
+    const bool *absent;   /* by cause: the text doesn't have it; NULL: it has all */
 };
+
+static bool has_cause(const struct member_io *io, int cause)
+{
+    return io->absent == NULL || !io->absent[cause];
+}
 
 #define NUMBER(io, type, member)                                                                   \
     do {                                                                                           \
@@ -509,7 +515,9 @@ static void service_io(struct member_io *io, struct cs_tally_service *service, i
     NUMBER(io, uint32_t, service->longest_in);
     amount_io(io, &service->all);
     for (int c = 0; c < causes; c++) {
-        amount_io(io, &service->causes[c]);
+        if (has_cause(io, c)) {
+            amount_io(io, &service->causes[c]);
+        }
     }
     if (io->without_targets) {
         service->too_long = -1;
@@ -556,7 +564,9 @@ static void corrections_io(struct member_io *io, struct cs_tally *tally)
         struct cs_tally_service *service = &tally->services[s];
         amount_io(io, &service->correction);
         for (int c = 0; c < tally->n_causes; c++) {
-            amount_io(io, &service->corrections[c]);
+            if (has_cause(io, c)) {
+                amount_io(io, &service->corrections[c]);
+            }
         }
         exact_io(io, &service->corrected_outages2);
         exact_io(io, &service->corrected_downtime2);
@@ -622,17 +632,25 @@ static void types_io(struct member_io *io, struct cs_tally *tally)
 
 static void tally_io(struct member_io *io, struct cs_tally *tally)
 {
-    int services = tally->n_services, causes = tally->n_causes;
+    const int causes = tally->n_causes;
+    int services = tally->n_services, written = causes;
     NUMBER(io, int, services);
-    NUMBER(io, int, causes);
-    if (services != tally->n_services || causes != tally->n_causes) {
+    NUMBER(io, int, written);
+    io->absent = written != causes ? tally->newer_causes : NULL;
+    int expected = 0;
+    for (int c = 0; c < causes; c++) {
+        expected += has_cause(io, c);
+    }
+    if (services != tally->n_services || written != expected) {
         io->in->at = NULL;
         return;
     }
     NUMBER(io, uint64_t, tally->replications);
     NUMBER(io, uint64_t, tally->events);
     for (int c = 0; c < causes; c++) {
-        NUMBER(io, uint64_t, tally->strikes[c]);
+        if (has_cause(io, c)) {
+            NUMBER(io, uint64_t, tally->strikes[c]);
+        }
     }
     for (int s = 0; s < services; s++) {
         service_io(io, &tally->services[s], causes);

@@ -204,7 +204,7 @@ static void add_paths(struct cs_hazard_maker *m, int kind)
     }
 }
 
-/* ---- Central servers and services outside the cluster ---- */
+/* ---- Servers and services outside the cluster ---- */
 
 bool cs_is_central_machine(const struct cs_design *design, int machine)
 {
@@ -226,13 +226,19 @@ bool cs_hazard_is_outside(const struct cs_hazard *hazard)
            (hazard->steps->computer != CS_NONE || hazard->steps->component != CS_NONE);
 }
 
-static void add_central_servers(struct cs_hazard_maker *m, int kind)
+bool cs_hazard_is_peripheral(const struct cs_design *design, const struct cs_hazard *hazard)
+{
+    return cs_hazard_is_outside(hazard) && hazard->steps->component == CS_NONE &&
+           !cs_is_central_machine(design, design->n_nodes + hazard->steps->computer);
+}
+
+static void add_servers(struct cs_hazard_maker *m, int kind)
 {
     const struct cs_design *d = m->design;
     struct cs_action_spec what = cs_no_action();
     for (what.computer = 0; what.computer < d->n_computers; what.computer++) {
         const struct cs_computer *it = &d->computers[what.computer];
-        if (!cs_is_central_machine(d, d->n_nodes + what.computer)) {
+        if (cs_is_workstation(d, what.computer)) {
             continue;
         }
         if (kind != CS_HZ_INTERFACE_FAILURE) {
@@ -537,7 +543,7 @@ static void add_kind(struct cs_hazard_maker *m, int kind)
         [CS_PT_ADAPTER] = cs_hazards_add_adapters,
         [CS_PT_MIRROR_WITNESS] = add_mirror_witness,
         [CS_PT_ENGINE] = add_engines,
-        [CS_PT_MACHINE] = add_central_servers,
+        [CS_PT_MACHINE] = add_servers,
     };
     enum cs_part_id of = cs_hazard_kinds[kind].of;
     (adders[of] != NULL ? adders[of] : add_each)(m, kind);
@@ -551,7 +557,7 @@ static void add_kinds(struct cs_hazard_maker *m)
         }
         if (kind == CS_HZ_SYSTEM_CRASH || kind == CS_HZ_MISTAKEN_RESTART ||
             kind == CS_HZ_INTERFACE_FAILURE) {
-            add_central_servers(m, kind);
+            add_servers(m, kind);
         } else if (cs_hazard_kinds[kind].of == CS_PT_RESOURCE) {
             add_central_services(m, kind);
         }

@@ -57,6 +57,9 @@ bool cs_is_central_machine(const struct cs_design *design, int machine);
  * service outside the cluster. */
 bool cs_hazard_is_outside(const struct cs_hazard *hazard);
 
+/* Whether it is such a failure of a server that isn't central, such as a recording server. */
+bool cs_hazard_is_peripheral(const struct cs_design *design, const struct cs_hazard *hazard);
+
 /* How soon an operator acts, unless a design says otherwise. */
 struct cs_duration cs_default_reaction(void);
 

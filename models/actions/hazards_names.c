@@ -50,7 +50,7 @@ const char *cs_hazard_service(const struct cs_design *design, const struct cs_ha
 static bool has_counterparts(const struct cs_design *design, const struct cs_hazard *hazard)
 {
     enum cs_part_id of = cs_hazard_kinds[hazard->kind].of;
-    return of == CS_PT_COMPUTER
+    return of == CS_PT_COMPUTER || of == CS_PT_MACHINE
                ? cs_is_central_machine(design, design->n_nodes + hazard->steps->computer)
                : of != CS_PT_COMPONENT || cs_hazard_service(design, hazard) != NULL;
 }

@@ -63,9 +63,11 @@ void cs_hazards_share_rates(const struct cs_hazard_maker *m)
         } else if (kind == CS_HZ_SITE_POWER) {
             share_site_power(d, hazard);
         } else if (kind == CS_HZ_WITNESS_FAILURE && d->witness_host > 0) {
-            take_out(hazard, CS_HZ_COMPUTER_HARDWARE,
-                     "once in two years, without the hardware of the file server, which the design "
-                     "describes");
+            static const char source[] = "once in two years, without the hardware of the file "
+                                         "server, which the design describes";
+            take_out(hazard, CS_HZ_COMPUTER_HARDWARE, source);
+            take_out(hazard, CS_HZ_INTERFACE_FAILURE, source);
+            take_out(hazard, CS_HZ_VOLUME, source);
         }
     }
 }

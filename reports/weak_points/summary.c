@@ -147,30 +147,35 @@ static size_t show_first(struct cs_weak_summary *summary,
     return 0;
 }
 
-static bool misses_loss(const struct cs_weak_finding *finding, const struct cs_weak_loss *loss)
+static bool has_failure(const struct cs_weak_finding *finding, const char *title)
 {
     for (size_t i = 0; finding->kind == CS_WEAK_SINGLE && i < finding->n_failures; i++) {
-        for (size_t k = 0; k < loss->n_missed_by; k++) {
-            if (cs_same_text(finding->failures[i]->title, loss->missed_by[k])) {
-                return true;
-            }
+        if (cs_same_text(finding->failures[i]->title, title)) {
+            return true;
         }
     }
     return false;
 }
 
-/* The first row that misses each target for data loss. */
-static size_t show_losses(struct cs_weak_summary *summary)
+/* The row of the outage that loses most, if that is too much; NULL. Lost backups have no rows. */
+static const struct cs_weak_row *row_of_loss(const struct cs_weak_summary *summary,
+                                             const struct cs_weak_loss *loss)
 {
     const struct cs_weak_points *points = summary->points;
-    size_t lines = 0;
-    for (size_t k = 0; k < points->n_losses && k < MOST_NAMED; k++) {
-        for (size_t i = 0; points->losses[k].unstored != NULL && i < points->n_findings; i++) {
-            if (misses_loss(&points->findings[i], &points->losses[k])) {
-                lines += show(summary, &summary->rows[i]);
-                break;
-            }
+    for (size_t i = 0; loss->is_missed && loss->unstored != NULL && i < points->n_findings; i++) {
+        if (has_failure(&points->findings[i], loss->failure)) {
+            return &summary->rows[i];
         }
+    }
+    return NULL;
+}
+
+static size_t show_losses(struct cs_weak_summary *summary)
+{
+    size_t lines = 0;
+    for (size_t k = 0; k < summary->points->n_losses && k < MOST_NAMED; k++) {
+        const struct cs_weak_row *row = row_of_loss(summary, &summary->points->losses[k]);
+        lines += row == NULL ? 0 : show(summary, row);
     }
     return lines;
 }
@@ -508,22 +513,13 @@ const char *cs_weak_say_loss(const struct cs_weak_words *words, const struct cs_
         {"limit", cs_weak_span(words, loss->limit < CS_MS ? 0 : loss->limit)});
 }
 
-/* The text, and the rows whose outages lose too much. Lost backups have no rows. */
-static const char *with_rows(const struct cs_weak_summary *summary, const char *text,
-                             const struct cs_weak_loss *loss)
+static const char *with_row(const struct cs_weak_summary *summary, const char *text,
+                            const struct cs_weak_loss *loss)
 {
-    const struct cs_weak_points *points = summary->points;
-    const struct cs_weak_row **rows = CS_NEW_ARRAY(summary->words.arena, const struct cs_weak_row *,
-                                                   points->n_findings + 1);
-    size_t count = 0;
-    for (size_t i = 0; loss->unstored != NULL && i < points->n_findings; i++) {
-        if (misses_loss(&points->findings[i], loss)) {
-            rows[count++] = &summary->rows[i];
-        }
-    }
-    return count == 0 ? text
-                      : CS_WEAK_SAY(&summary->words, CS_T_WEAK_LOSS_ROWS, {"text", text},
-                                    {"numbers", say_numbers(summary, rows, count)});
+    const struct cs_weak_row *row = row_of_loss(summary, loss);
+    return row == NULL ? text
+                       : CS_WEAK_SAY(&summary->words, CS_T_WEAK_LOSS_ROWS, {"text", text},
+                                     {"numbers", row->number});
 }
 
 /* Adds the target for data loss that is missed by most, or else the first. */
@@ -535,7 +531,7 @@ static void select_loss(struct cs_weak_summary *summary)
         const struct cs_weak_loss *loss = &points->losses[i];
         worst = loss->most - loss->limit > worst->most - worst->limit ? loss : worst;
     }
-    const char *said = with_rows(summary, cs_weak_say_loss(&summary->words, worst), worst);
+    const char *said = with_row(summary, cs_weak_say_loss(&summary->words, worst), worst);
     if (worst->is_missed && worst->unstored == NULL && worst->most != CS_TIME_MAX &&
         points->backups != NULL) {
         said = cs_arena_printf(summary->words.arena, "%s %s.", said, points->backups);

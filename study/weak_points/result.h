@@ -257,9 +257,7 @@ struct cs_weak_loss {
     const char *after;        /* "server failure", if the limit is only for such; else NULL */
     const char *unstored; /* "footage", which an outage keeps from being stored; NULL: a database */
     bool is_missed;
-    bool lasts;                   /* it is lost until somebody acts; `most` is then CS_TIME_MAX */
-    const char *const *missed_by; /* titles of the failures that miss it */
-    size_t n_missed_by;
+    bool lasts;          /* it is lost until somebody acts; `most` is then CS_TIME_MAX */
     const char *premise; /* a sentence: what a met target assumes about the backups; may be NULL */
 };
 

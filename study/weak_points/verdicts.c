@@ -53,8 +53,6 @@ static struct cs_weak_loss loss_of(const struct cs_weak_search *search,
         .unstored = goal->unstored,
         .is_missed = is_missed,
         .lasts = it->lasts && is_missed,
-        .missed_by = standing->missed_by,
-        .n_missed_by = standing->n_missed_by,
         .premise = cs_backup_premise(goals, g, search->scenario->design, standing)};
 }
 

@@ -131,7 +131,8 @@ Test(ways, without_defaults_no_failure_is_added)
     const struct cs_source *source = library(
         "xprotect", "Failures={Defaults:false,SystemCrash:{Every:exponential(70d)}}");
     cr_expect_eq(days_between(source, CS_WAY_PAIR, "SystemCrash of Cluster2"), 70);
-    cr_expect_eq(built(source, CS_WAY_PAIR).design->n_hazards, 2);
+    cr_expect_eq(built(source, CS_WAY_PAIR).design->n_hazards, 2 + 4,
+                 "the pair, and REC1, REC2, FOREC1 and MOB1");
 }
 
 Test(ways, the_present_one_has_the_failures_and_durations_of_the_file)

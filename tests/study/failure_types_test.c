@@ -35,8 +35,7 @@ Test(failure_types, an_imitated_failure_has_that_of_the_real_one)
     for (const struct cs_failure *it = all->list; it < all->list + all->count; it++) {
         const char *name = it->hazard == NULL ? "" : it->hazard->name;
         updates += strcmp(name, "BadUpdate of SQL Server") == 0 && it->after == CS_AFTER_SOFTWARE;
-        volumes += strncmp(name, "Volume of", strlen("Volume of")) == 0 &&
-                   it->after == CS_AFTER_STORAGE;
+        volumes += strcmp(name, "Volume of Server") == 0 && it->after == CS_AFTER_STORAGE;
     }
     cr_expect_eq(updates, 1);
     cr_expect_eq(volumes, 1);
