@@ -28,14 +28,13 @@ enum {
 
 struct asker {
     struct cs_arena *arena;
-    struct cs_arena *lasting; /* of the result */
     struct cs_states *states;
     struct cs_engine *engine;
     struct cs_tally *scrap;
-    struct cs_snapshot *sound; /* by draw: an installation as years leave it */
-    struct cs_snapshot begin;  /* the state that is asked about */
-    cs_nodes *owners;          /* by draw: the nodes that have a role */
-    int n_recorders;           /* computers that are there for recording alone */
+    struct cs_snapshot sound; /* the installation of the present draw, as years leave it */
+    struct cs_snapshot begin; /* the state that is asked about */
+    cs_nodes *owners;         /* by draw: which of MANY nodes have a role */
+    int n_recorders;          /* computers that are there for recording alone */
     uint32_t draws;
     cs_time recovers; /* observation time after a repair, or a failure that needs none */
     cs_time settles;  /* that of the last change */
@@ -177,7 +176,7 @@ static struct cs_state_cost *entry_of(const struct asker *a, struct cs_state_cos
     const size_t at = place_of(costs, service), count = costs->count;
     if (at == count || costs->list[at].service != service) {
         if ((count & (count - 1)) == 0) {
-            costs->list = cs_arena_grow(a->lasting, costs->list, count, 2 * count + 1,
+            costs->list = cs_arena_grow(a->arena, costs->list, count, 2 * count + 1,
                                         sizeof *costs->list);
         }
         memmove(&costs->list[at + 1], &costs->list[at], (count - at) * sizeof *costs->list);
@@ -273,28 +272,26 @@ static void age(struct asker *a, struct cs_stream *chance)
     }
 }
 
-static void make_sound(struct asker *a, uint64_t seed)
+/* Makes the installation of the draw, and returns the nodes that have a role. */
+static cs_nodes make_sound(struct asker *a, uint32_t draw)
 {
     struct cs_engine *e = a->engine;
-    a->sound = CS_NEW_ARRAY(a->arena, struct cs_snapshot, a->draws);
-    a->owners = CS_NEW_ARRAY(a->arena, cs_nodes, a->draws);
-    for (uint32_t draw = 0; draw < a->draws; draw++) {
-        struct cs_stream chance = cs_stream_named(seed, draw, "age");
-        cs_world_reset(e->w, seed, draw);
-        e->w->kernel.state->seq = 1;
-        cs_sample_begin(e->sample, a->scrap);
-        cs_observer_begin(e->observer, e->sample, 0, draw);
-        cs_actions_place(e->w);
-        run_until(a, CS_HOUR);
-        for (int i = 0; i < AGEING; i++) {
-            age(a, &chance);
-        }
-        a->sound[draw] = cs_snapshot_new(a->arena, e);
-        cs_snapshot_save(e, &a->sound[draw]);
-        for (int g = 0; g < e->w->design->n_groups; g++) {
-            a->owners[draw] |= e->w->groups[g].owner == CS_NONE ? 0 : cs_one(e->w->groups[g].owner);
-        }
+    struct cs_stream chance = cs_stream_named(e->campaign->options.seed, draw, "age");
+    cs_world_reset(e->w, e->campaign->options.seed, draw);
+    e->w->kernel.state->seq = 1;
+    cs_sample_begin(e->sample, a->scrap);
+    cs_observer_begin(e->observer, e->sample, 0, draw);
+    cs_actions_place(e->w);
+    run_until(a, CS_HOUR);
+    for (int i = 0; i < AGEING; i++) {
+        age(a, &chance);
     }
+    cs_snapshot_save(e, &a->sound);
+    cs_nodes owners = 0;
+    for (int g = 0; g < e->w->design->n_groups; g++) {
+        owners |= e->w->groups[g].owner == CS_NONE ? 0 : cs_one(e->w->groups[g].owner);
+    }
+    return owners;
 }
 
 /* ---- Which draws are tried ---- */
@@ -368,23 +365,23 @@ static void try_failure(struct asker *a, int state, int failure, uint32_t draw, 
     add_costs(a, tries, &states->mended[with * CS_STATE_DEPTH + place]);
 }
 
-static void ask(struct asker *a, int state)
+static void ask(struct asker *a, int state, uint32_t draw)
 {
     const struct cs_state *now = &a->states->all[state];
-    uint32_t draws = now->size > 0 && a->draws > DEEP_DRAWS ? a->draws / DEEP_DRAWS : a->draws;
-    for (uint32_t draw = 0; draw < draws; draw++) {
-        cs_snapshot_restore(a->engine, &a->sound[draw]);
-        for (int i = 0; i < now->size; i++) { /* who was first takes turns, too */
-            int next = (i + (int)draw) % now->size;
-            change(a, now->failures[next], true);
-        }
-        cs_snapshot_save(a->engine, &a->begin);
-        for (int i = 0; i < a->states->n; i++) {
-            double tries = place_in(now, i) == CS_NONE ? stands_for(a, i, draw) : 0.0;
-            if (tries > 0.0) {
-                cs_snapshot_restore(a->engine, &a->begin);
-                try_failure(a, state, i, draw, tries);
-            }
+    if (now->size > 0 && a->draws > DEEP_DRAWS && draw >= a->draws / DEEP_DRAWS) {
+        return;
+    }
+    cs_snapshot_restore(a->engine, &a->sound);
+    for (int i = 0; i < now->size; i++) { /* who was first takes turns, too */
+        int next = (i + (int)draw) % now->size;
+        change(a, now->failures[next], true);
+    }
+    cs_snapshot_save(a->engine, &a->begin);
+    for (int i = 0; i < a->states->n; i++) {
+        double tries = place_in(now, i) == CS_NONE ? stands_for(a, i, draw) : 0.0;
+        if (tries > 0.0) {
+            cs_snapshot_restore(a->engine, &a->begin);
+            try_failure(a, state, i, draw, tries);
         }
     }
 }
@@ -435,18 +432,24 @@ struct cs_states *cs_states_ask(struct cs_arena *arena, const struct cs_campaign
     states->mended = CS_NEW_ARRAY(arena, struct cs_state_costs,
                                   (size_t)states->count * CS_STATE_DEPTH);
     struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
-    struct asker a = {.arena = scratch,
-                      .lasting = arena,
+    struct asker a = {.arena = arena,
                       .states = states,
                       .engine = cs_engine_with_blockers(scratch, &plain, CS_TRACE_NO_BLOCKERS),
                       .scrap = cs_campaign_tally(scratch, campaign),
                       .draws = draws > enough ? draws : enough,
                       .recovers = time_to_recover(campaign->scenario->design)};
     a.begin = cs_snapshot_new(scratch, a.engine);
-    make_sound(&a, campaign->options.seed);
+    a.sound = cs_snapshot_new(scratch, a.engine);
+    a.owners = CS_NEW_ARRAY(scratch, cs_nodes, a.draws);
+    for (uint32_t draw = 0; campaign->scenario->design->n_nodes > MANY && draw < a.draws; draw++) {
+        a.owners[draw] = make_sound(&a, draw);
+    }
     a.n_recorders = count_recorders(a.engine->w);
-    for (int s = 0; s < states->n_open; s++) {
-        ask(&a, s);
+    for (uint32_t draw = 0; draw < a.draws; draw++) {
+        (void)make_sound(&a, draw);
+        for (int s = 0; s < states->n_open; s++) {
+            ask(&a, s, draw);
+        }
     }
     cs_engine_free(a.engine);
     cs_arena_free(scratch);

@@ -217,8 +217,9 @@ static struct cs_outcome set_cable(struct cs_world *w, const struct cs_action_sp
     }
     (void)cs_tell_fault(w, action, w->names.computer[action->computer], CS_NONE);
     w->computers[action->computer].unplugged = out;
-    (void)cs_recorder_noticed(w, w->only_recorder[action->computer]);
-    cs_physical_change(w);
+    if (!cs_recorder_noticed(w, w->only_recorder[action->computer])) {
+        cs_physical_change(w);
+    }
     return cs_done();
 }
 
