@@ -119,21 +119,26 @@ static void wait_for_lookups(struct cs_world *w, int resource)
     }
 }
 
-static void look_up(struct cs_world *w, int resource)
+static void learn_addresses(struct cs_world *w, int resource, int machine, const char *source)
 {
     uint64_t cause = w->kernel.state->cause;
+    lookup_of(w, resource, machine)->addresses = w->net_names[resource].registered;
+    (void)cs_tell(w, (struct cs_record){.kind = CS_KIND_NOTE,
+                                        .subject = w->names.resource[resource],
+                                        .object = cs_machine_name(w, machine),
+                                        .what = "the address is looked up again",
+                                        .rule = source});
+    cs_because(&w->kernel, cause);
+}
+
+static void look_up(struct cs_world *w, int resource)
+{
     cs_time now = cs_world_now(w);
     for (int m = 0; m < machines(w); m++) {
         struct cs_lookup *lookup = lookup_of(w, resource, m);
         if (lookup->addresses != w->net_names[resource].registered &&
             looked_up(w, resource, m, now - 1) == now) {
-            lookup->addresses = w->net_names[resource].registered;
-            (void)cs_tell(w, (struct cs_record){.kind = CS_KIND_NOTE,
-                                                .subject = w->names.resource[resource],
-                                                .object = cs_machine_name(w, m),
-                                                .what = "the address is looked up again",
-                                                .rule = "N53"});
-            cs_because(&w->kernel, cause);
+            learn_addresses(w, resource, m, "N53");
         }
     }
     cs_tell_news(w, CS_NEWS_PEOPLE); /* what is true of the name itself has not changed */
@@ -151,7 +156,8 @@ static void change_records(struct cs_world *w, int resource)
         return;
     }
     run->registered = now;
-    lookup_of(w, resource, w->resources[resource].place)->addresses = now;
+    learn_addresses(w, resource, w->resources[resource].place,
+                    "assumed: the node that registers an address knows it");
     uint64_t cause = w->kernel.state->cause;
     cs_time last = when_learnt(w, resource, true);
     if (last != CS_NEVER) {

@@ -249,3 +249,13 @@ Test(one_answer, more_years_do_not_decide_a_target_that_nothing_tests)
            "--years 20 >o; grep 'could be tested' o && ! grep 'More simulated' o",
            0, "No target");
 }
+
+Test(one_answer, the_trace_says_that_a_former_owner_knows_the_address)
+{
+    expect("@ init design d.json --template xprotect --nodes A,B,C,D --sites 2 --hosts 2 --sql "
+           "outside --monitoring restart",
+           0, "");
+    expect("@ run d.json --fault 'Restart-Computer B' --fault 'BadUpdate Milestone XProtect Event "
+           "Server after 1m' --runs 1 --seed 10",
+           0, "fails over to D");
+}
