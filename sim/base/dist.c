@@ -412,7 +412,8 @@ static void put_millionths(struct cs_text *out, int64_t ppm)
 static void put_time(struct cs_text *out, const char *before, cs_time t_us)
 {
     char text[32];
-    cs_text_printf(out, "%s%s", before, cs_duration_text(t_us, text, sizeof text));
+    cs_text_puts(out, before);
+    cs_text_puts(out, cs_duration_text(t_us, text, sizeof text));
 }
 
 static void put_arguments(struct cs_text *out, const struct cs_dist *dist)
@@ -463,7 +464,8 @@ void cs_text_dist(struct cs_text *out, const struct cs_dist *dist)
         [CS_DIST_EMPIRICAL] = "empirical",     [CS_DIST_MIXTURE] = "mixture"};
     CS_ASSERT(dist->family < CS_DIST_FAMILIES);
     const char *name = names[dist->family];
-    cs_text_printf(out, "%s%s", name != NULL ? name : "", name != NULL ? "(" : "");
+    cs_text_puts(out, name != NULL ? name : "");
+    cs_text_puts(out, name != NULL ? "(" : "");
     put_arguments(out, dist);
     cs_text_puts(out, name != NULL ? ")" : "");
 }

@@ -224,6 +224,7 @@ void cs_advice_add_price(struct cs_arena *arena, const struct cs_design *design,
         if (candidate->includes != NULL && (quote.own == NULL || quote.included == NULL)) {
             price = CS_FILLED(arena, cs_advice_language(), CS_T_ADVICE_AT_LEAST, {"cost", price});
         }
+        advice->states_price = true;
         advice->drawback = CS_FILLED(arena, cs_advice_language(), text,
                                      {"drawback", advice->drawback}, {"cost", price},
                                      {"each", cs_design_price_text(arena, design, cost, each)});

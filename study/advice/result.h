@@ -52,6 +52,7 @@ struct cs_advice {
     const char *removes; /* the cause, a noun phrase: "loss of quorum" */
     bool corrects_flaw;  /* of this design, such as a harmful setting: it is no general advice */
     bool is_assessed;    /* it was not simulated here, but `assess` can do so for this design */
+    bool states_price;   /* its drawback does */
     int purchases;       /* things to buy; 0 for a setting */
     int64_t cents;       /* their price, in hundredths; 0: the design gives none */
     const char *price;   /* "EUR 6,000"; NULL: the design gives none */

@@ -157,3 +157,10 @@ Test(brevity, the_core_group_keeps_the_story_of_its_own_fault)
            "--width 900",
            0, "Role Cluster Group remains Failed");
 }
+
+Test(brevity, a_negligible_difference_is_said_once_and_not_called_insignificant)
+{
+    expect("@ init design d.json --template xprotect", 0, "");
+    expect("@ compare d.json --with Cluster.SameSubnetThreshold=5 --years 1000 --width 900", 0,
+           "No meaningful difference for log-in.\nLog-in has ");
+}

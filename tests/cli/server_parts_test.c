@@ -21,3 +21,11 @@ Test(server_parts, a_given_crash_rate_reaches_recording)
            "and . < 12]'",
            0, "[true,true]");
 }
+
+Test(server_parts, a_comparison_names_no_number_that_only_one_design_has)
+{
+    expect(INIT "--failover-recording-servers 1 --target Recording=99%", 0, "");
+    expect("@ init design e.json --template xprotect --recording-servers 5 --target Recording=99%",
+           0, "");
+    expect("@ compare d.json e.json --years 50 --width 900", 0, "Recording (worst server)");
+}

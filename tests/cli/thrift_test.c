@@ -116,3 +116,12 @@ Test(thrift, a_review_document_names_a_purchase_once_in_its_table)
     expect(INIT "--witness none", 0, "");
     expect("@ check d.json --report r.md >o; grep '^| ' r.md", 0, "| As for no. 1 |");
 }
+
+Test(thrift, a_new_host_is_among_several_servers_to_buy)
+{
+    expect(INIT "--template xprotect --sql outside --hosts 1 --target 'Log in=host 7m'", 0, "");
+    expect(
+        "@ compare d.json --architectures --years 20 --price node=8000 --price shared-storage=500 "
+        "--price heartbeat-network=40 --price sql-licence=90000" WIDE " | tr -s ' '",
+        0, "Cluster (revised) 16,540 ");
+}

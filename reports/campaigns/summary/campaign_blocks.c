@@ -98,9 +98,9 @@ static void tell_advice(struct cs_document *document, const struct cs_campaign_s
     for (size_t i = 0; i < advice->count && i < CS_MOST_RECOMMENDATIONS; i++) {
         const struct cs_advice *it = &advice->list[i];
         cs_doc_add(document,
-                   it->cents > 0 ? it->title /* the drawback has its price */
-                                 : cs_advice_with_cost(document->arena, document->cover->language,
-                                                       it->title, it),
+                   it->states_price ? it->title
+                                    : cs_advice_with_cost(document->arena,
+                                                          document->cover->language, it->title, it),
                    CS_INK_BOLD, 0);
         const char *chance = it->doubt > 0 && summary->n_missed > 0 &&
                                      it->fixes >= summary->n_missed

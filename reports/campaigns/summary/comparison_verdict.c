@@ -86,6 +86,7 @@ static const char *say_difference(const struct cs_document *words, const struct 
                               : pair->means == CS_MEANS_UNKNOWN ? CS_T_FRONT_NOT_COMPARED
                               : comparison->n_designs > 2       ? CS_T_FRONT_NONE_BETTER
                               : pair->means == CS_MEANS_MORE    ? CS_T_FRONT_ADDS
+                              : pair->means == CS_MEANS_HARDLY  ? CS_T_FRONT_NEGLIGIBLE_FOR
                                                                 : CS_T_FRONT_NO_DIFFERENCE;
     return CS_SAID(
         words, text,
@@ -93,6 +94,20 @@ static const char *say_difference(const struct cs_document *words, const struct 
         {"name", cs_service_label(words, pair->difference->subject)},
         {"span", cs_say_apart(words->arena, pair->services[0]->downtime_us.value,
                               pair->services[1]->downtime_us.value)});
+}
+
+/* The difference with its confidence interval. */
+static const char *say_effect(const struct cs_document *words, const struct cs_pair *pair)
+{
+    const struct cs_estimate *change = &pair->difference->less_us[pair->rival];
+    const struct cs_said said = cs_say_saving(words->arena, pair->services, change);
+    bool spans_zero = change->low <= 0 && change->high >= 0;
+    enum cs_fixed_text text = spans_zero          ? CS_T_FRONT_EFFECT_NONE
+                              : change->value < 0 ? CS_T_FRONT_EFFECT_LESS
+                                                  : CS_T_FRONT_EFFECT_MORE;
+    return CS_SAID(words, text, {"name", cs_service_label(words, pair->difference->subject)},
+                   {"letter", pair->letters[1]}, {"span", said.value}, {"low", said.low},
+                   {"high", said.high}, {"level", cs_say_level(words, pair->designs[0])});
 }
 
 static const char *say_chance(const struct cs_document *words,
@@ -133,7 +148,9 @@ static struct cs_sizing_verdict find_verdict(const struct cs_document *words,
         say_target_won(words, summary, 0),
         say_target_won(words, summary, 1),
         has_other_headline && is_significant ? difference : NULL,
-        is_significant ? cs_say_main_difference(words, &summary->causes) : summary->conclusion,
+        is_significant ? cs_say_main_difference(words, &summary->causes)
+        : pair->means == CS_MEANS_HARDLY && !has_other_headline ? say_effect(words, pair)
+                                                                : summary->conclusion,
         is_significant ? cs_say_compared_instead(words->arena, words->cover->language, comparison)
                        : NULL,
         asked != pair->difference && only == SIZE_MAX &&
@@ -185,20 +202,6 @@ static const char *say_advantages(const struct cs_document *words, const struct 
     return names.count == 0 ? NULL
                             : CS_SAID(words, CS_T_FRONT_BETTER_FOR, {"letter", pair->letters[side]},
                                       {"names", cs_short_list_text(words, &names)});
-}
-
-/* The difference with its confidence interval. */
-static const char *say_effect(const struct cs_document *words, const struct cs_pair *pair)
-{
-    const struct cs_estimate *change = &pair->difference->less_us[pair->rival];
-    const struct cs_said said = cs_say_saving(words->arena, pair->services, change);
-    bool spans_zero = change->low <= 0 && change->high >= 0;
-    enum cs_fixed_text text = spans_zero          ? CS_T_FRONT_EFFECT_NONE
-                              : change->value < 0 ? CS_T_FRONT_EFFECT_LESS
-                                                  : CS_T_FRONT_EFFECT_MORE;
-    return CS_SAID(words, text, {"name", cs_service_label(words, pair->difference->subject)},
-                   {"letter", pair->letters[1]}, {"span", said.value}, {"low", said.low},
-                   {"high", said.high}, {"level", cs_say_level(words, pair->designs[0])});
 }
 
 /* An amount without a currency has that of the other. */

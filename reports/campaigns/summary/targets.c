@@ -72,8 +72,13 @@ static void add_row(const struct cs_document *words, const struct cs_sizing *con
     const struct cs_sizing_service *judged = cs_judged(owner_of(&row), kind);
     const size_t servers = cs_sizing_servers_with_targets(judged);
     const bool is_worst = servers > judged->n_members;
-    row.name = is_worst ? cs_say_one_of(words, CS_T_FRONT_WORST_OF, owner_of(&row), servers)
-                        : cs_service_label(words, subject);
+    const bool counts_differ = row.services[0] != NULL && row.services[1] != NULL &&
+                               cs_count_machines(row.services[0]) !=
+                                   cs_count_machines(row.services[1]);
+    row.name = is_worst || counts_differ
+                   ? cs_say_one_of(words, counts_differ ? CS_T_FRONT_WORST : CS_T_FRONT_WORST_OF,
+                                   owner_of(&row), servers)
+                   : cs_service_label(words, subject);
     row.target = cs_say_demand(words, owner_of(&row), kind);
     for (int side = 0; side < 2; side++) {
         const struct cs_sizing_service *service = row.services[side];
