@@ -15,7 +15,7 @@ const char *cs_say_other_architecture(const struct cs_document *words,
         words,
         CS_SAID(words, text,
                 {"name", cs_doc_fixed(words, other->way.type == other->present.type
-                                                 ? CS_T_WAYS_SIMPLER
+                                                 ? CS_T_WAYS_REDESIGNED
                                                  : other->way.type->name)},
                 {"condition", other->is_installed ? "" : cs_doc_fixed(words, CS_T_WAYS_IF_NEW)}));
 }

@@ -163,7 +163,8 @@ static struct cs_built_way build(struct cs_arena *arena, const struct cs_source 
     CS_ASSERT(design != NULL && cs_way_of(design) != CS_WAYS);
     struct cs_built_way built = {
         .way = {.type = &cs_way_types[id], .is_present = true}, .source = source, .design = design};
-    if (id == cs_way_of(design) && (keeps_nodes || !cs_has_optional_nodes(design))) {
+    if (id == cs_way_of(design) &&
+        (keeps_nodes || !(cs_has_optional_nodes(design) || cs_lacks_hosts(design)))) {
         struct cs_text text = {0};
         cs_design_save(source, CS_NO_CHANGES, NULL, &text);
         built.way.design = cs_text_keep(arena, &text);

@@ -27,6 +27,9 @@ struct cs_built_way cs_way_build(struct cs_arena *arena, const struct cs_source 
 /* Whether the nodes beyond the second are a plan's, and serve only XProtect and SQL Server. */
 bool cs_has_optional_nodes(const struct cs_design *design);
 
+/* Whether a limit for host failures would give the central servers hosts, and none has one. */
+bool cs_lacks_hosts(const struct cs_design *design);
+
 /* As cs_way_build, but the present architecture loses its optional nodes, as the others do. */
 struct cs_built_way cs_way_rebuild(struct cs_arena *arena, const struct cs_source *source,
                                    enum cs_way_id id);

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "models/sql/hosting.h"
+#include "study/architectures/build.h"
 #include "study/architectures/sketch.h"
 
 static bool limits_host_failures(const struct cs_design *design)
@@ -22,6 +23,15 @@ static bool has_other_guests(const struct cs_design *design)
         has |= !cs_is_central_machine(design, i) && cs_slot_of(design, i, CS_NONE).host != NULL;
     }
     return has;
+}
+
+bool cs_lacks_hosts(const struct cs_design *design)
+{
+    bool lacks = limits_host_failures(design);
+    for (int i = 0; lacks && i < design->n_nodes + design->n_computers; i++) {
+        lacks = !cs_is_central_machine(design, i) || cs_slot_of(design, i, CS_NONE).host == NULL;
+    }
+    return lacks;
 }
 
 /* Each server gets a host of its own, and runs on that host's disks unless other virtual machines

@@ -373,16 +373,30 @@ static int gain_over(const struct cs_goals *goals, const struct cs_way *lean,
     return gain;
 }
 
-/* The present architecture without the plan's optional parts takes the place of the present way if
- * it meets more, or as much for less, or if those parts are forbidden or exceed the budget. False
- * when the user interrupted it. */
+/* How the present architecture would differ from the plan if it were built like the others; NULL.
+ */
+static const char *difference_of_rebuilt(const struct finding *f)
+{
+    const char *const *texts = cs_advice_language()->texts;
+    const struct cs_search *own = f->ways->own;
+    if (cs_lacks_hosts(own->design)) {
+        return texts[CS_T_WAYS_ON_HOSTS];
+    }
+    if (cs_has_optional_nodes(own->design) && cs_has_deciding_goal(f->goals)) {
+        return texts[CS_T_WAYS_REBUILT];
+    }
+    return f->source != own->upgrades->source ? texts[CS_T_WAYS_LEAN] : NULL;
+}
+
+/* The rebuilt architecture takes the place of the present way if it meets more, or as much for
+ * less, or if the plan's parts are forbidden or exceed the budget. False when the user interrupted
+ * it. */
 static bool try_lean(struct finding *f)
 {
     struct cs_found_way *present = f->ways->present;
     const struct cs_way *way = &present->built.way;
-    const bool has_fewer_nodes = cs_has_optional_nodes(f->ways->own->design) &&
-                                 cs_has_deciding_goal(f->goals);
-    if (f->source == f->ways->own->upgrades->source && !has_fewer_nodes) {
+    const char *note = difference_of_rebuilt(f);
+    if (note == NULL) {
         return true;
     }
     struct cs_found_way lean = {.built = build(f, way->type->way, false)};
@@ -398,8 +412,6 @@ static bool try_lean(struct finding *f)
                          : gain_over(f->goals, &lean.built.way, way);
     if (way->is_forbidden || gain > 0 ||
         (gain == 0 && cs_prices_compare(&lean.built.way.estimate, &way->estimate) < 0)) {
-        const char *note =
-            cs_advice_language()->texts[has_fewer_nodes ? CS_T_WAYS_REBUILT : CS_T_WAYS_LEAN];
         lean.built.way.notes = lean.built.way.notes == NULL
                                    ? note
                                    : cs_arena_printf(f->arena, "%s %s", note, lean.built.way.notes);

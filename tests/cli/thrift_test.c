@@ -125,3 +125,9 @@ Test(thrift, a_new_host_is_among_several_servers_to_buy)
         "--price heartbeat-network=40 --price sql-licence=90000" WIDE " | tr -s ' '",
         0, "Cluster (revised) 16,540 ");
 }
+
+Test(thrift, a_physical_draft_does_not_lose_for_lack_of_hosts)
+{
+    expect(INIT "--template failover-pair --target 'Log in=host 7m'", 0, "");
+    expect("@ compare d.json --architectures --years 20" WIDE, 0, "Stay with a failover pair");
+}
