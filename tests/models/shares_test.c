@@ -78,8 +78,10 @@ Test(shares, a_site_room_or_rack_around_the_nodes_changes_nothing)
 
 Test(shares, a_witness_fails_as_often_with_its_file_server)
 {
-    static const char names[] = "|WitnessFailure|ComputerHardware of FILES1|";
-    cr_expect_float_eq(total_of("airport", "", names).failures, 0.5, 1e-6);
+    static const char names[] = "|WitnessFailure|ComputerHardware of FILES1|Volume of FILES1|"
+                                "InterfaceFailure of FILES1 - Public|";
+    const double saved_by_teaming = 1.0 / 20 - 1.0 / 100;
+    cr_expect_float_eq(total_of("airport", "", names).failures, 0.5 - saved_by_teaming, 1e-6);
     cr_expect_float_eq(
         total_of("airport", "\"Quorum.SharePath\": \"\\\\\\\\NAS\\\\W\"", "|WitnessFailure|")
             .failures,
