@@ -144,13 +144,16 @@ static struct cs_sizing_verdict find_verdict(const struct cs_document *words,
     const char *difference = say_difference(words, pair, !close->has_third && only == pair->rival);
     const bool is_significant = cs_is_significant(pair->means);
     const bool has_other_headline = close->has_third || only != SIZE_MAX;
+    const bool is_negligible = pair->means == CS_MEANS_HARDLY && !has_other_headline &&
+                               pair->services[0]->downtime_us.value !=
+                                   pair->services[1]->downtime_us.value;
     const char *sentences[] = {
         say_target_won(words, summary, 0),
         say_target_won(words, summary, 1),
         has_other_headline && is_significant ? difference : NULL,
-        is_significant ? cs_say_main_difference(words, &summary->causes)
-        : pair->means == CS_MEANS_HARDLY && !has_other_headline ? say_effect(words, pair)
-                                                                : summary->conclusion,
+        is_significant  ? cs_say_main_difference(words, &summary->causes)
+        : is_negligible ? say_effect(words, pair)
+                        : summary->conclusion,
         is_significant ? cs_say_compared_instead(words->arena, words->cover->language, comparison)
                        : NULL,
         asked != pair->difference && only == SIZE_MAX &&
