@@ -52,11 +52,7 @@ struct cs_way {
     size_t n_purchases, n_improvements;
     struct cs_price price;    /* of both */
     struct cs_price estimate; /* for ranking: a missing price is the median of those given */
-    enum {
-        CS_BUDGET_KEPT,
-        CS_BUDGET_UNKNOWN,
-        CS_BUDGET_EXCEEDED
-    } budget;                                 /* only the first is chosen */
+    bool is_over_budget;      /* whatever its missing prices are */
     const struct cs_goal_standing *standings; /* by goal */
     const struct cs_sizing_service *service;  /* by which the ways are compared */
     struct cs_chances chances;                /* of its goals */
@@ -92,13 +88,14 @@ struct cs_architectures {
     size_t n_ways, n_misfits;
     const struct cs_way *as_designed; /* the user's file; NULL: the present way is that */
     const struct cs_price *budget;    /* NULL: there is none */
+    struct cs_price left;             /* of that, for the choice's purchases without a price */
     const struct cs_subject *subjects;
     const struct cs_goal *goals;
     size_t n_goals;
     bool has_deciding_goal; /* one that depends on the architecture */
     bool is_installed;      /* purchases are those beyond the present way, not beyond one server */
     const struct cs_way *choice;
-    const struct cs_way *unpriced; /* the best that may be chosen once it has its prices; NULL */
+    const struct cs_way *unpriced; /* an equal that may be cheaper once it has its prices; NULL */
     enum cs_choice_reason reason;
     size_t n_equals;         /* ways that meet as many targets, with the choice */
     bool has_all_prices;     /* of those, as far as they could change the choice */

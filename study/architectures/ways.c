@@ -37,7 +37,8 @@ static bool is_bought(const struct cs_way *way, const char *id)
 }
 
 /* The budget limits the cost that is shown: that of a whole way in a comparison, and what it adds
- * to the present one in an assessment. Returns what it leaves for changes. */
+ * to the present one in an assessment. A missing price rules out no way while money is left.
+ * Returns what it leaves for changes. */
 static int64_t apply_budget(const struct finding *f, struct cs_found_way *it)
 {
     static const struct cs_found_way nothing;
@@ -48,12 +49,10 @@ static int64_t apply_budget(const struct finding *f, struct cs_found_way *it)
     }
     const int64_t left = own->budget.cents + paid->base.cents - it->base.cents;
     struct cs_way *way = &it->built.way;
-    way->budget = left < 0 ? CS_BUDGET_EXCEEDED : CS_BUDGET_KEPT;
-    for (size_t i = 0; left >= 0 && it->base.unpriced > 0 && i < way->n_purchases; i++) {
-        if (way->purchases[i].price.unpriced > 0 &&
-            !is_bought(&paid->built.way, way->purchases[i].id)) {
-            way->budget = CS_BUDGET_UNKNOWN;
-        }
+    way->is_over_budget = left < 0;
+    for (size_t i = 0; left == 0 && it->base.unpriced > 0 && i < way->n_purchases; i++) {
+        way->is_over_budget |= way->purchases[i].price.unpriced > 0 &&
+                               !is_bought(&paid->built.way, way->purchases[i].id);
     }
     return left < 0 ? 0 : left;
 }
@@ -145,8 +144,7 @@ static struct cs_search *begin_search(const struct finding *f, struct cs_found_w
 static bool hangs_on_price(const struct cs_way *way, struct cs_price price,
                            const struct cs_way *choice)
 {
-    return price.unpriced > 0 && way->budget != CS_BUDGET_EXCEEDED &&
-           price.cents < choice->price.cents;
+    return price.unpriced > 0 && !way->is_over_budget && price.cents < choice->price.cents;
 }
 
 /* The fewest faults of a screened design: its downtime is assumed to be at most a tenth too high.
@@ -173,7 +171,7 @@ static bool has_chance(const struct finding *f, const struct cs_found_way *it,
                                                : cs_prices_add(f->arena, it->base, hope->price);
     const struct cs_price estimate = estimate_of(f, price);
     const int faults = hoped_faults(f->goals, hope);
-    bool can_win = way->budget == CS_BUDGET_KEPT;
+    bool can_win = !way->is_over_budget;
     bool can_be_named = true;
     for (const struct cs_found_way *at = f->ways->found; at < f->ways->found + f->ways->count;
          at++) {
@@ -184,14 +182,12 @@ static bool has_chance(const struct finding *f, const struct cs_found_way *it,
         const struct cs_way_score score = cs_score_of(f->goals, other->standings);
         const bool is_no_better = faults > score.faults ||
                                   (faults == score.faults && score.is_settled);
-        if (other->budget == CS_BUDGET_KEPT) {
+        if (!other->is_over_budget) {
             can_win &= faults <= score.faults &&
                        (!is_no_better || cs_prices_compare(&estimate, &other->estimate) <= 0);
         }
         can_be_named &= at == f->ways->present
-                            ? faults <= score.faults &&
-                                  (hangs_on_price(way, price, other) ||
-                                   (faults < score.faults && way->budget == CS_BUDGET_UNKNOWN))
+                            ? faults <= score.faults && hangs_on_price(way, price, other)
                             : !is_no_better;
     }
     return f->wants_all || can_win || can_be_named;
@@ -407,8 +403,8 @@ static bool try_lean(struct finding *f)
     if (lean.evaluation == NULL) {
         return true;
     }
-    const int gain = way->budget != lean.built.way.budget
-                         ? (int)way->budget - (int)lean.built.way.budget
+    const int gain = way->is_over_budget != lean.built.way.is_over_budget
+                         ? way->is_over_budget - lean.built.way.is_over_budget
                          : gain_over(f->goals, &lean.built.way, way);
     if (way->is_forbidden || gain > 0 ||
         (gain == 0 && cs_prices_compare(&lean.built.way.estimate, &way->estimate) < 0)) {
@@ -472,8 +468,8 @@ static bool share_settings(const struct finding *f, struct cs_found_way *it)
     return equal != NULL;
 }
 
-/* The cheapest way is chosen if none is known to fit the budget, and a plan with a forbidden part
- * only if nothing else is left. */
+/* The cheapest way is chosen if none fits the budget, and a plan with a forbidden part only if
+ * nothing else is left. */
 static void choose(const struct finding *f)
 {
     struct cs_contender contenders[CS_CONTENDERS];
@@ -487,7 +483,7 @@ static void choose(const struct finding *f)
             cs_prices_compare(&it->built.way.estimate, &cheapest->built.way.estimate) < 0) {
             cheapest = it;
         }
-        if (it->built.way.budget == CS_BUDGET_KEPT) {
+        if (!it->built.way.is_over_budget) {
             contenders[count++] = (struct cs_contender){&it->built.way, it->cases, it->service};
         }
     }
@@ -497,6 +493,11 @@ static void choose(const struct finding *f)
     }
     struct cs_architectures *result = f->ways->result;
     cs_ways_choose(f->arena, contenders, count, result);
+    if (result->budget != NULL) {
+        struct cs_price spent = result->choice->price;
+        spent.cents = -spent.cents;
+        result->left = cs_prices_add(f->arena, *result->budget, spent);
+    }
     int fewest = cs_score_of(f->goals, result->choice->standings).faults + 1;
     for (struct cs_found_way *it = f->ways->found; it < f->ways->found + f->ways->count; it++) {
         const struct cs_way *way = &it->built.way;
@@ -505,9 +506,7 @@ static void choose(const struct finding *f)
             continue;
         }
         const int faults = cs_score_of(f->goals, way->standings).faults;
-        const bool does_better = faults < cs_score_of(f->goals, result->choice->standings).faults;
-        if (faults < fewest && (does_better ? way->budget == CS_BUDGET_UNKNOWN
-                                            : hangs_on_price(way, way->price, result->choice))) {
+        if (faults < fewest && hangs_on_price(way, way->price, result->choice)) {
             result->unpriced = way;
             fewest = faults;
         }

@@ -152,7 +152,7 @@ Test(architectures, a_budget_also_pays_for_the_parts_of_a_plan)
            "false");
     expect("@ init design d.json --force --template failover-pair --cameras 900 >o; " PRICED_PAIR
            "--budget 100 --price sql-licence=4000 --width 900",
-           0, "none is known to cost at most 100");
+           0, "even it exceeds the budget of 100");
 }
 
 Test(architectures, a_budget_rules_out_a_way_and_a_missing_price_does_not_hide_one)
@@ -160,7 +160,16 @@ Test(architectures, a_budget_rules_out_a_way_and_a_missing_price_does_not_hide_o
     expect(SERVER COMPARE MONITORED TWO_WAYS "--budget 14000 --width 200", 0,
            "15,000 (over budget)");
     expect(COMPARE TWO_WAYS "--target 'Log in=99.975%' --budget 15000 --width 900", 0,
-           "A failover pair may be the better choice, but lacks prices: node, failover-licence.");
+           "That leaves 15,000 for its parts without a price: node, failover-licence.");
+    expect(COMPARE TWO_WAYS "--target 'Log in=99.975%' --budget 0", 0, "Stay with one server");
+}
+
+Test(architectures, a_missing_price_of_every_way_does_not_make_the_cheapest_win)
+{
+    expect("@ init design d.json --template xprotect --nodes S --cameras 900 >o; " COMPARE
+           "--target 'Log in=server 5m' --price node=9000 --budget 20000 --json | jq -r "
+           ".architectures.choice",
+           0, "failover-pair");
 }
 
 Test(architectures, a_large_system_gets_no_express_edition)

@@ -96,7 +96,7 @@ static void put_way(struct cs_text *out, struct cs_arena *arena,
         cs_json_count(out, "index", way->index);
         cs_json_text(out, "file", cs_way_file(arena, all->folder, way->type));
     }
-    cs_json_flag(out, "overBudget", way->budget == CS_BUDGET_EXCEEDED);
+    cs_json_flag(out, "overBudget", way->is_over_budget);
     cs_json_text(out, "largestCause", way->causes.count == 0 ? NULL : way->causes.kinds[0].title);
     put_time(out, "downtimeYear_us", way->service->downtime_us.value, way->service->seen > 0);
     const struct cs_sizing_sensitivity *range = &way->service->sensitivity;

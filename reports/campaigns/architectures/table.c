@@ -159,7 +159,7 @@ static const char *price(struct cell it)
                            ? CS_SAID(it.words, CS_T_WAYS_UNPRICED,
                                      {"count", cs_doc_number(it.words, (size_t)own->unpriced)})
                            : cs_say_price(it.words, own);
-    return it.way->budget == CS_BUDGET_EXCEEDED
+    return it.way->is_over_budget
                ? cs_say_with(it.words, text, cs_doc_fixed(it.words, CS_T_WAYS_OVER_BUDGET))
            : any ? text
                  : NULL;

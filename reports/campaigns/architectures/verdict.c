@@ -49,23 +49,17 @@ const char *cs_say_way_headline(const struct cs_document *words, const struct cs
 static enum cs_fixed_text ground_of(const struct cs_architectures *all)
 {
     bool is_tie = all->reason == CS_CHOICE_TIE;
-    if (all->choice->budget != CS_BUDGET_KEPT) {
+    if (all->choice->is_over_budget) {
         return CS_T_WAYS_NONE_IN_BUDGET;
     }
     if (all->n_ways == 1) {
         return CS_T_WAYS_ALONE;
     }
-    for (size_t i = 0; i < all->n_ways; i++) {
-        if (all->ways[i].budget != CS_BUDGET_KEPT) {
-            return all->reason == CS_CHOICE_PRICE && all->n_equals > 1 ? CS_T_WAYS_LEAST_IN_BUDGET
-                                                                       : CS_T_WAYS_BEST_IN_BUDGET;
-        }
-    }
     if (all->reason == CS_CHOICE_PRICE) {
         return all->n_equals == 1                 ? CS_T_WAYS_ONLY
                : all->has_all_prices              ? CS_T_WAYS_CHEAPEST
                : all->choice->estimate.cents == 0 ? CS_T_WAYS_FEWEST
-                                                  : CS_T_WAYS_FEWEST_UNPRICED;
+                                                  : CS_T_WAYS_PROBABLY_CHEAPEST;
     }
     if (!all->has_deciding_goal) {
         return is_tie ? CS_T_WAYS_ABOUT_LEAST : CS_T_WAYS_LEAST;
@@ -76,11 +70,11 @@ static enum cs_fixed_text ground_of(const struct cs_architectures *all)
                     : CS_T_WAYS_CLOSEST;
 }
 
-/* Adds the ids of the way's purchases without a price, each once. */
-static const char *add_unpriced(const struct cs_document *words, const char *list,
-                                const struct cs_way *way)
+/* The ids of the way's purchases without a price, each once. */
+static const char *say_unpriced(const struct cs_document *words, const struct cs_way *way)
 {
-    for (size_t i = 0; way->price.unpriced > 0 && i < way->n_purchases + way->n_improvements; i++) {
+    const char *list = NULL;
+    for (size_t i = 0; i < way->n_purchases + way->n_improvements; i++) {
         const struct cs_upgrade *it = i < way->n_purchases
                                           ? &way->purchases[i]
                                           : &way->improvements[i - way->n_purchases];
@@ -89,6 +83,24 @@ static const char *add_unpriced(const struct cs_document *words, const char *lis
         }
     }
     return list;
+}
+
+/* The missing prices that can change the choice; NULL. */
+static const char *say_prices_to_get(const struct cs_document *words,
+                                     const struct cs_architectures *all)
+{
+    const struct cs_way *choice = all->choice;
+    if (choice->price.unpriced > 0 && !choice->is_over_budget &&
+        (all->budget != NULL || ground_of(all) == CS_T_WAYS_PROBABLY_CHEAPEST)) {
+        return CS_SAID(words, all->budget != NULL ? CS_T_WAYS_LEFT : CS_T_WAYS_GET_PRICES,
+                       {"price", all->left.text}, {"list", say_unpriced(words, choice)});
+    }
+    return all->unpriced == NULL
+               ? NULL
+               : CS_SAID(words, CS_T_WAYS_LACKS_PRICE,
+                         {"name",
+                          cs_doc_sentence(words, cs_doc_fixed(words, all->unpriced->type->name))},
+                         {"list", say_unpriced(words, all->unpriced)});
 }
 
 const char *cs_say_way_risks(const struct cs_document *words, const struct cs_way *way,
@@ -126,24 +138,15 @@ const char *cs_say_way_reason(const struct cs_document *words, const struct cs_a
     size_t met = all->reason == CS_CHOICE_PRICE
                      ? cs_count_standings(choice->standings, all->n_goals, CS_TARGET_MET)
                      : all->n_goals;
-    const char *unpriced = NULL;
-    for (size_t i = 0; i < all->n_ways; i++) {
-        unpriced = add_unpriced(words, unpriced, &all->ways[i]);
-    }
-    const char *text = CS_SAID(words, ground_of(all),
-                               {"count", cs_doc_number(words, all->n_equals)},
-                               {"list", unpriced == NULL ? "" : unpriced},
-                               {"budget", all->budget == NULL ? "" : all->budget->text},
-                               {"targets", cs_say_so_many_targets(words, met, all->n_goals)});
+    const char *budget = all->budget == NULL ? "" : all->budget->text;
+    const char *text = CS_SAID(
+        words, ground_of(all), {"count", cs_doc_number(words, all->n_equals)}, {"budget", budget},
+        {"within",
+         all->budget == NULL ? "" : CS_SAID(words, CS_T_WAYS_IN_BUDGET, {"budget", budget})},
+        {"targets", cs_say_so_many_targets(words, met, all->n_goals)});
     text = cs_join(words, text, " ",
                    all->wins_as_documented ? cs_doc_fixed(words, CS_T_WAYS_AS_DOCUMENTED) : NULL);
-    if (all->unpriced != NULL && ground_of(all) != CS_T_WAYS_FEWEST_UNPRICED) {
-        const char *name = cs_doc_sentence(words, cs_doc_fixed(words, all->unpriced->type->name));
-        text = cs_join(words, text, " ",
-                       CS_SAID(words, CS_T_WAYS_LACKS_PRICE, {"name", name},
-                               {"list", add_unpriced(words, NULL, all->unpriced)}));
-    }
-    return text;
+    return cs_join(words, text, " ", say_prices_to_get(words, all));
 }
 
 bool cs_is_way_rival(const struct cs_architectures *all, const struct cs_way *way)
@@ -174,7 +177,7 @@ const char *cs_say_way_certainty(const struct cs_document *words,
 {
     size_t eligible = 0;
     for (size_t i = 0; i < all->n_ways; i++) {
-        eligible += all->ways[i].budget == CS_BUDGET_KEPT;
+        eligible += !all->ways[i].is_over_budget;
     }
     const char *text = cs_join(words, cs_say_way_chances(words, all->choice, all->n_goals), " ",
                                eligible <= 1

@@ -144,8 +144,12 @@ function targetsOfChoice(sample, expect) {
     }
 }
 
-/** @type {Check} */
-function choiceIsTheBest(sample, expect) {
+/**
+ * @param {Sample} sample
+ * @param {Json} comparison
+ * @param {Expect} expect
+ */
+function confirmChoice(sample, comparison, expect) {
     // A limit for hosts that isn't tested counts as undecided.
     /** @param {Json} target */
     const fault = ({ result, target }) => (result === 'missed'
@@ -158,13 +162,20 @@ function choiceIsTheBest(sample, expect) {
         .map(price => 100 * Number(`${price}`.replace(/\D/g, ''))).sort((a, b) => a - b);
     /** @param {Json} way */
     const cost = way => way.cents + way.unpriced * (prices[prices.length >> 1] ?? 1);
-    const ways = waysOf(sample);
-    for (const way of ways) {
-        const { choice, reason } = compared(sample).architectures;
-        const chosen = ways.find(({ id }) => id === choice);
+    const { choice, reason, ways } = comparison.architectures;
+    const chosen = ways.find((/** @type {Json} */ { id }) => id === choice);
+    for (const way of /** @type {Json[]} */ (ways).filter(({ overBudget }) => !overBudget)) {
         const isCheaper = reason === 'price' && faults(way) === 0 && cost(way) < cost(chosen);
-        expect(faults(way) >= faults(chosen) && !isCheaper,
-            `${way.id} beats the choice, ${choice}`, compared(sample));
+        expect(faults(way) >= faults(chosen) && !isCheaper, `${way.id} beats the choice, ${choice}`, comparison);
+    }
+}
+
+/** Also with a budget, which only a known price can exceed. @type {Check} */
+function choiceIsTheBest(sample, expect) {
+    if (isXProtect(sample.options)) {
+        confirmChoice(sample, compared(sample), expect);
+        confirmChoice(sample, sample.design.ask(
+            'compare', '--architectures', '--years', `${YEARS}`, '--budget', 'EUR 30000', '--jobs', '1'), expect);
     }
 }
 
