@@ -116,7 +116,7 @@ static void draw_axes(struct chart *chart)
 
 static void draw_square(struct cs_sheet *sheet, int x, int y)
 {
-    cs_sheet_box(sheet, CS_ON_PHASES + 8, x - SQUARE, x + SQUARE, y - SQUARE, y + SQUARE, NULL);
+    cs_sheet_box(sheet, CS_ON_OFF, x - SQUARE, x + SQUARE, y - SQUARE, y + SQUARE, NULL);
 }
 
 /* Returns whether all of them are shown. */

@@ -215,8 +215,8 @@ void cs_draw_budget(struct cs_canvas *canvas)
         const char *figure = cs_arena_printf(drawing->arena, "%s, %s", line->span,
                                              cs_say_percent(drawing->arena, line));
         int y = draw_row(drawing, &rows[i], figure);
-        cs_sheet_box(drawing->sheet, CS_ON_PHASES + 2, drawing->left,
-                     place(&scale, (double)line->us), y - CS_BAR / 2, y + CS_BAR / 2, line->name);
+        cs_sheet_box(drawing->sheet, CS_ON_BAD, drawing->left, place(&scale, (double)line->us),
+                     y - CS_BAR / 2, y + CS_BAR / 2, line->name);
     }
     cs_sheet_line(drawing->sheet, CS_ON_MARK, drawing->left, top, drawing->left, drawing->y);
 }
@@ -234,8 +234,8 @@ static void draw_bar(struct cs_drawing *drawing, bool assumed, int from, int to,
     if (right <= left) {
         return;
     }
-    cs_sheet_box(drawing->sheet, assumed ? CS_ON_PENDING : CS_ON_PHASES + 2, left, right, top,
-                 bottom, note);
+    cs_sheet_box(drawing->sheet, assumed ? CS_ON_PENDING : CS_ON_BAD, left, right, top, bottom,
+                 note);
     if (assumed) {
         cs_draw_hatch(drawing, left, right, top, bottom);
     }

@@ -1,6 +1,7 @@
-/* When each service was out, and how long in all. */
+/* When each service was unavailable, for how long in all, and in which phases. */
 #include <string.h>
 
+#include "reports/pictures/brief/phases.h"
 #include "reports/pictures/drawing.h"
 
 static enum cs_lane_kind lane_kind_of(enum cs_served_kind kind)
@@ -30,15 +31,16 @@ static void add_bar(struct cs_lane *lane, cs_time from, cs_time to, const char *
     }
 }
 
+/* The outage that `boxes` are the phases of has a bar for each. */
 static void fill_lane(struct cs_drawing *drawing, struct cs_lane *lane,
-                      const struct cs_served *served)
+                      const struct cs_served *served, struct cs_phase_boxes boxes)
 {
     cs_time at = 0;
-    *lane = (struct cs_lane){
-        .id = served->told->id,
-        .label = served->told->name,
-        .kind = lane_kind_of(served->kind),
-        .bars = CS_NEW_ARRAY(drawing->arena, struct cs_bar, 2 * served->n_outages + 1)};
+    *lane = (struct cs_lane){.id = served->told->id,
+                             .label = served->told->name,
+                             .kind = lane_kind_of(served->kind),
+                             .bars = CS_NEW_ARRAY(drawing->arena, struct cs_bar,
+                                                  2 * served->n_outages + boxes.count + 1)};
     for (size_t i = 0; i < served->n_outages; i++) {
         const struct cs_outage *outage = &served->outages[i];
         add_bar(lane, at, outage->from, drawing->language->texts[CS_T_TONE_GOOD], CS_TONE_GOOD);
@@ -46,8 +48,12 @@ static void fill_lane(struct cs_drawing *drawing, struct cs_lane *lane,
         enum cs_tone tone = cs_outage_works_on(outages, served, outage)     ? CS_TONE_CALM
                             : cs_outage_is_partial(outages, served, outage) ? CS_TONE_PENDING
                                                                             : CS_TONE_BAD;
-        add_bar(lane, outage->from, outage->to, span_text(drawing, outage->to - outage->from),
-                tone);
+        at = outage->from;
+        for (size_t k = 0; k < boxes.count && boxes.list->from == outage->from; k++) {
+            add_bar(lane, at, boxes.list[k].to, boxes.list[k].name, tone);
+            at = boxes.list[k].to;
+        }
+        add_bar(lane, at, outage->to, span_text(drawing, outage->to - at), tone);
         at = outage->to;
     }
     add_bar(lane, at, drawing->report->story->horizon, drawing->language->texts[CS_T_TONE_GOOD],
@@ -92,7 +98,7 @@ static void add_row(struct cs_drawing *drawing, const struct cs_summary_row *row
 {
     struct cs_lane *lane = &lanes->list[lanes->count];
     figures[lanes->count++] = figure_of(drawing, row->served);
-    fill_lane(drawing, lane, row->served);
+    fill_lane(drawing, lane, row->served, (struct cs_phase_boxes){0});
     lane->label = row->name;
     if (row->harm != NULL && row->harm->kind == CS_HARM_PARTLY) { /* no target limits it */
         lane->id = cs_subject_of(drawing->arena, CS_PT_CLIENT, row->name);
@@ -119,7 +125,7 @@ void cs_draw_outages(struct cs_drawing *drawing)
             const struct cs_served *served = &outages->served[i];
             if ((int)lane_kind_of(served->kind) == kind && served->total > 0) {
                 figures[lanes.count] = figure_of(drawing, served);
-                fill_lane(drawing, &lanes.list[lanes.count++], served);
+                fill_lane(drawing, &lanes.list[lanes.count++], served, (struct cs_phase_boxes){0});
             }
         }
     }
@@ -128,6 +134,34 @@ void cs_draw_outages(struct cs_drawing *drawing)
         drawing, &lanes, figures,
         drawing->language->texts[lanes.count == 0 ? CS_T_NOBODY_OUT : CS_T_PICTURE_OUTAGES],
         both(drawing, name_unhurt(drawing), cs_doc_worked_on(drawing->report)));
+}
+
+/* Short phases have no room for their names, so a note lists those of the first outage. */
+void cs_draw_phases(struct cs_drawing *drawing)
+{
+    const struct cs_story *story = drawing->report->story;
+    const struct cs_breakdowns *found = cs_doc_breakdowns(drawing->report);
+    const size_t room = drawing->report->outages->count + 1;
+    struct cs_lanes lanes = *drawing->lanes; /* for its marks */
+    const char **figures = CS_NEW_ARRAY(drawing->arena, const char *, room);
+    const char *note = NULL;
+    lanes.list = CS_NEW_ARRAY(drawing->arena, struct cs_lane, room);
+    lanes.count = 0;
+    for (const struct cs_breakdown *it = found->list; it < found->list + found->n_longest; it++) {
+        const struct cs_phase_boxes boxes = cs_phase_boxes_of(story, it->phases);
+        for (size_t i = 0; i < it->n_served; i++) {
+            figures[lanes.count] = figure_of(drawing, it->served[i]);
+            fill_lane(drawing, &lanes.list[lanes.count++], it->served[i], boxes);
+        }
+        if (note == NULL) {
+            note = cs_arena_printf(drawing->arena, "%s: %s.", it->names,
+                                   cs_phase_boxes_text(story, &boxes));
+        }
+    }
+    drawing->words.file = "phases";
+    cs_draw_lanes(
+        drawing, &lanes, figures,
+        drawing->language->texts[lanes.count == 0 ? CS_T_PHASES_NONE : CS_T_PICTURE_PHASES], note);
 }
 
 /* On a slide: the summary's headline and the rows of its table. */

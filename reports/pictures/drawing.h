@@ -20,7 +20,7 @@ enum {
 struct cs_drawing {
     const struct cs_report *report;    /* NULL: it is not of a run */
     const struct cs_summary *summary;  /* of that */
-    const struct cs_lanes *lanes;      /* of that; NULL where the picture shows none */
+    const struct cs_lanes *lanes;      /* of that */
     const struct cs_axis *common_axis; /* of the runs of a comparison; NULL: there is none */
     const struct cs_cover *cover;
     const struct cs_language *language;
@@ -109,7 +109,7 @@ void cs_draw_outages(struct cs_drawing *drawing);
 void cs_draw_phases(struct cs_drawing *drawing);
 void cs_draw_slide(struct cs_drawing *drawing);
 
-/* Lanes, their axis, legend and marks: for the first two. `figures` are at the right of each lane,
+/* Lanes, their axis, legend and marks. `figures` are at the right of each lane,
  * and bad bars to scale; NULL: none. `calm` is a sentence of what has no lane; NULL: none. */
 void cs_draw_lanes(struct cs_drawing *drawing, const struct cs_lanes *lanes,
                    const char *const *figures, const char *subtitle, const char *calm);

@@ -20,11 +20,13 @@ enum cs_layer {
     CS_ON_PENDING,
     CS_ON_HATCH, /* lines across it */
     CS_ON_BAD,
-    CS_ON_MISSED,                   /* the part of an outage that is beyond its target */
-    CS_ON_PHASES,                   /* the first of nine: the last is for all the rest */
-    CS_ON_PLATE = CS_ON_PHASES + 9, /* behind a text on what is hatched */
-    CS_ON_GAP,                      /* lines of the paper's colour between bars */
-    CS_ON_CUT,                      /* the same, broad: time that is left out */
+    CS_ON_MISSED, /* the part of an outage that is beyond its target */
+    CS_ON_SHADE,  /* of a heat map */
+    CS_ON_DARK_SHADE,
+    CS_ON_FAINT,
+    CS_ON_PLATE, /* behind a text on what is hatched */
+    CS_ON_GAP,   /* lines of the paper's colour between bars */
+    CS_ON_CUT,   /* the same, broad: time that is left out */
     CS_ON_CUT_EDGE,
     CS_ON_MARK,                     /* lines of what was done */
     CS_ON_CURVES,                   /* the first of four that differ in their dashes, too */

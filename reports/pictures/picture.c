@@ -33,13 +33,11 @@ static void lay_out(struct cs_drawing *drawing)
 static struct cs_drawing prepare(const struct cs_report *report, const struct cs_picture_wish *wish)
 {
     const char *title = cs_doc_title(report);
-    bool has_lanes = wish->picture != CS_PICTURE_PHASES;
     return (struct cs_drawing){
         .report = report,
         .summary = cs_summary_make(report),
-        .lanes = has_lanes ? cs_lanes_make(report->story, report->outages) : NULL,
-        .common_axis = has_lanes && wish->beside != NULL ? cs_axis_make_for_all(wish->beside)
-                                                         : NULL,
+        .lanes = cs_lanes_make(report->story, report->outages),
+        .common_axis = wish->beside != NULL ? cs_axis_make_for_all(wish->beside) : NULL,
         .cover = report->cover,
         .language = report->cover->language,
         .arena = report->story->arena,

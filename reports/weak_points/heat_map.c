@@ -17,15 +17,14 @@ enum {
 
 /* How many pairs a cell has. From light to dark, so that they differ in greyscale too. */
 enum shade { NONE, FEW, SOME, MANY, SHADES };
-static const enum cs_layer shades[SHADES] = {CS_ON_TINT, CS_ON_CALM, CS_ON_PHASES + 3,
-                                             CS_ON_PHASES + 6};
+static const enum cs_layer shades[SHADES] = {CS_ON_TINT, CS_ON_CALM, CS_ON_SHADE, CS_ON_DARK_SHADE};
 
 /* What a pair does. The worse, the darker and thicker its part of the cell's bar. */
 enum outcome { SHORT, LONG, LASTS, OUTCOMES };
 static const struct {
     enum cs_layer layer;
     int height;
-} bars[OUTCOMES] = {{CS_ON_PHASES + 7, CS_PIXEL}, {CS_ON_OFF, 25}, {CS_ON_MISSED, 4 * CS_PIXEL}};
+} bars[OUTCOMES] = {{CS_ON_FAINT, CS_PIXEL}, {CS_ON_OFF, 25}, {CS_ON_MISSED, 4 * CS_PIXEL}};
 
 struct cell {
     size_t count, with[OUTCOMES];

@@ -44,7 +44,7 @@ Test(true_pictures, the_clock_begins_with_the_first_failure)
 {
     expect_output(RUN("xp-six-hour-threshold") "--report x.svg --report x.phases.svg >t; cat x.svg",
                   ">0:00, 3:00, 20:00 and 3 more", true);
-    expect_output("cat x.phases.svg", ">43:00\xe2\x80\x93", true);
+    expect_output("cat x.phases.svg", "wait for automatic retry, 43:02\xe2\x80\x93", true);
 }
 
 Test(true_pictures, name_and_draw_a_missed_target_and_say_whom_they_are_for)

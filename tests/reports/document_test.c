@@ -9,7 +9,6 @@
 #include "reports/formats/format.h"
 #include "reports/formats/terminal.h"
 #include "reports/pictures/lanes.h"
-#include "reports/pictures/phase_keys.h"
 #include "tests/reports/made.h"
 
 /* After a test has changed the kind of a record. */
@@ -355,38 +354,6 @@ Test(document, an_outage_that_lasts_has_its_phases)
     cr_expect(table_called(cs_document_make(&report),
                            "Door 0, from 6:40 until the end of the run") != NULL);
     cs_arena_free(arena);
-}
-
-/* Eight colours: what is too short to be seen, or one too many, is of the rest. */
-Test(pictures, phases_that_can_be_seen_have_letters)
-{
-    struct cs_phase list[] = {{0, 5, "a", .text = ""},
-                              {5, 305, "b", .text = ""},
-                              {305, 605, "c", .text = ""},
-                              {605, 1000, "b", .text = ""},
-                              {0, 900, "d", .text = "", .parallel = true}};
-    const struct cs_outage outage = {.from = 0, .to = 1000};
-    struct cs_phases phases = {list, CS_LEN(list)};
-    struct cs_breakdown one = {.outage = &outage, .phases = &phases};
-    const struct cs_breakdowns found = {&one, 1, 1, 0};
-    struct cs_phase_keys keys = cs_phase_keys_of(&found, cs_breakdowns_longest(&found));
-    cr_assert_eq(keys.count, 2);
-    cr_expect(keys.rest);
-    cr_expect_eq(cs_phase_key(&keys, "b"), 0);
-    cr_expect_eq(cs_phase_key(&keys, "c"), 1);
-    cr_expect_eq(cs_phase_key(&keys, "a"), CS_PHASE_KEYS);
-
-    static const char *const names[] = {"a", "b", "c", "d", "e", "f", "g", "h", "i", "j"};
-    struct cs_phase many[CS_LEN(names)];
-    for (int i = 0; i < (int)CS_LEN(names); i++) {
-        many[i] = (struct cs_phase){100 * i, 100 * i + 99 - i % 3, names[i], .text = ""};
-    }
-    phases = (struct cs_phases){many, CS_LEN(many)};
-    keys = cs_phase_keys_of(&found, 1000);
-    cr_expect_eq(keys.count, CS_PHASE_KEYS);
-    cr_expect(keys.rest);
-    cr_expect_eq(cs_phase_key(&keys, "c"), CS_PHASE_KEYS, "the shortest goes");
-    cr_expect_eq(cs_phase_key(&keys, "d"), 2);
 }
 
 Test(document, who_reads_minutes_is_spared_milliseconds)

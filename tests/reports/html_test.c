@@ -472,12 +472,12 @@ Test(html, colours_have_contrast)
         const char *ink, *paper;
         double least;
     } pairs[] = {
-        {"ink", "paper", 4.5},    {"ink", "tint", 4.5},      {"ink", "calm", 4.5},
-        {"ink", "range", 4.5},    {"soft", "paper", 4.5},    {"soft", "tint", 4.5},
-        {"accent", "paper", 4.5}, {"accent", "tint", 4.5},   {"bad", "paper", 4.5},
-        {"bad", "tint", 4.5},     {"paper", "bar", 4.5},     {"ink", "phase-3", 4.5},
-        {"ink", "phase-5", 4.5},  {"paper", "phase-6", 4.5}, {"ink", "phase-7", 4.5},
-        {"edge", "paper", 3},     {"bad", "range", 3},       {"bar", "range", 3},
+        {"ink", "paper", 4.5},        {"ink", "tint", 4.5},      {"ink", "calm", 4.5},
+        {"ink", "range", 4.5},        {"soft", "paper", 4.5},    {"soft", "tint", 4.5},
+        {"accent", "paper", 4.5},     {"accent", "tint", 4.5},   {"bad", "paper", 4.5},
+        {"bad", "tint", 4.5},         {"paper", "bar", 4.5},     {"ink", "shade", 4.5},
+        {"paper", "dark-shade", 4.5}, {"ink", "faint-bar", 4.5}, {"edge", "paper", 3},
+        {"bad", "range", 3},          {"bar", "range", 3},
     };
     const struct cs_html_part *part = cs_html_parts;
     while (part->name != NULL && strcmp(part->name, "page.css") != 0) {

@@ -408,11 +408,10 @@ Test(weak_report, the_heat_map_keeps_the_groups_with_pairs_and_shades_by_their_n
 {
     failures[SINGLES + 1].group = failures[SINGLES].group;
     const char *html = file("a.html");
-    has(html, "class=\"phase_4\" fill=\"#b9d8e2\"><title>N6, then N39: see no. 7</title>");
+    has(html, "class=\"shade\" fill=\"#b9d8e2\"><title>N6, then N39: see no. 7</title>");
     has(html, "fill=\"#14202b\">3</text>");
     has(html, ">2 to 4 pairs</text>");
     has(html, "The remaining parts are in none of these pairs.");
-    lacks(html, "class=\"phase_5\"");
 }
 
 Test(weak_report, only_the_full_report_has_every_pair_and_the_replays)

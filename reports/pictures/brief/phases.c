@@ -10,21 +10,6 @@ static const struct cs_brief_font names = {78, false};
 static const struct cs_brief_font lengths = {76, false};
 static const struct cs_brief_font sources = {74, false};
 
-/* Phases of one name that follow each other. Those of different names never share a box. */
-struct box {
-    cs_time from, to;
-    cs_time length; /* as it is shown */
-    const char *name;
-    cs_time longest;           /* of its phases */
-    cs_time assumed;           /* so much of it has an assumed length */
-    enum cs_fixed_text source; /* of the longest phase; CS_FIXED_TEXTS: unknown */
-};
-
-struct boxes {
-    struct box *list;
-    size_t count;
-};
-
 /* ---- Names ---- */
 
 /* The component or computer that a phase is of. */
@@ -132,9 +117,11 @@ static cs_time to_second(cs_time at)
 
 /* As in the table of assumptions, moments are rounded and then subtracted: so the lengths add up to
  * that of the outage. */
-static struct boxes boxes_of(const struct cs_story *story, const struct cs_phases *phases)
+struct cs_phase_boxes cs_phase_boxes_of(const struct cs_story *story,
+                                        const struct cs_phases *phases)
 {
-    struct boxes boxes = {CS_NEW_ARRAY(story->arena, struct box, phases->count + 1), 0};
+    struct cs_phase_boxes boxes = {
+        CS_NEW_ARRAY(story->arena, struct cs_phase_box, phases->count + 1), 0};
     for (size_t i = 0; i < phases->count; i++) {
         const struct cs_phase *phase = &phases->list[i];
         cs_time length = phase->to - phase->from;
@@ -144,9 +131,9 @@ static struct boxes boxes_of(const struct cs_story *story, const struct cs_phase
         const char *name = name_of(story, phase);
         enum cs_fixed_text source = cs_phase_source(phase);
         if (boxes.count == 0 || strcmp(boxes.list[boxes.count - 1].name, name) != 0) {
-            boxes.list[boxes.count++] = (struct box){.from = phase->from, .name = name};
+            boxes.list[boxes.count++] = (struct cs_phase_box){.from = phase->from, .name = name};
         }
-        struct box *box = &boxes.list[boxes.count - 1];
+        struct cs_phase_box *box = &boxes.list[boxes.count - 1];
         box->to = phase->to;
         box->length = to_second(box->to - boxes.list[0].from) -
                       to_second(box->from - boxes.list[0].from);
@@ -157,19 +144,18 @@ static struct boxes boxes_of(const struct cs_story *story, const struct cs_phase
     return boxes;
 }
 
-static int width_of(const struct cs_brief_axis *axis, const struct box *box)
+static int width_of(const struct cs_brief_axis *axis, const struct cs_phase_box *box)
 {
     return cs_brief_axis_x(axis, box->to) - cs_brief_axis_x(axis, box->from);
 }
 
-/* "Detection 0:20, coming online 0:07 and 3 more". What is rounded to nothing is left out. */
-static const char *list_of(const struct cs_story *story, const struct boxes *boxes)
+const char *cs_phase_boxes_text(const struct cs_story *story, const struct cs_phase_boxes *boxes)
 {
     enum { MOST = 10 };
     struct cs_text text = {0};
     size_t count = 0;
     for (size_t i = 0; i < boxes->count; i++) {
-        const struct box *box = &boxes->list[i];
+        const struct cs_phase_box *box = &boxes->list[i];
         if (box->length > 0 && count++ < MOST) {
             cs_text_printf(&text, "%s%s %s", text.length == 0 ? "" : ", ",
                            text.length == 0 ? enlarged(story->arena, box->name) : box->name,
@@ -186,7 +172,7 @@ static const char *list_of(const struct cs_story *story, const struct boxes *box
 /* ---- Where the lengths come from ---- */
 
 /* Assumed where a tenth or more of it is. */
-static enum cs_fixed_text source_of(const struct box *box)
+static enum cs_fixed_text source_of(const struct cs_phase_box *box)
 {
     enum { SHARE = 10 };
     return box->assumed > 0 && box->assumed >= (box->to - box->from) / SHARE ? CS_T_FIRST_ASSUMED
@@ -227,7 +213,8 @@ static const char *source_text(const struct cs_story *story, enum cs_fixed_text 
 }
 
 static void draw_sources(const struct cs_brief *brief, const struct cs_story *story,
-                         const struct cs_brief_axis *axis, const struct boxes *boxes, int top)
+                         const struct cs_brief_axis *axis, const struct cs_phase_boxes *boxes,
+                         int top)
 {
     size_t end = 0;
     for (size_t i = 0; i < boxes->count; i = end) {
@@ -254,7 +241,7 @@ static void draw_sources(const struct cs_brief *brief, const struct cs_story *st
 }
 
 /* Its length, and above that its name, as far as they have room. False: the name has none. */
-static bool draw_box(const struct cs_brief *brief, const struct box *box,
+static bool draw_box(const struct cs_brief *brief, const struct cs_phase_box *box,
                      const struct cs_brief_box *place)
 {
     struct cs_text words = {0};
@@ -284,16 +271,16 @@ int cs_brief_phases_draw(const struct cs_brief *brief, const struct cs_story *st
                          const char **list)
 {
     enum { SOURCES = 17 * CS_POINT };
-    const struct boxes boxes = boxes_of(story, phases);
+    const struct cs_phase_boxes boxes = cs_phase_boxes_of(story, phases);
     bool all_named = true;
     for (size_t i = 0; i < boxes.count; i++) {
-        const struct box *box = &boxes.list[i];
+        const struct cs_phase_box *box = &boxes.list[i];
         const struct cs_brief_box place = {cs_brief_axis_x(axis, box->from), top,
                                            width_of(axis, box), BOX_HEIGHT};
         bool has_name = draw_box(brief, box, &place);
         all_named = all_named && (has_name || box->length == 0);
     }
     draw_sources(brief, story, axis, &boxes, top + BOX_HEIGHT + 4 * CS_POINT);
-    *list = all_named ? "" : list_of(story, &boxes);
+    *list = all_named ? "" : cs_phase_boxes_text(story, &boxes);
     return boxes.count == 0 ? top : top + BOX_HEIGHT + SOURCES;
 }
