@@ -143,10 +143,9 @@ static const char *say_operators(const struct cs_assessment_summary *summary)
     enum cs_fixed_text text = it->goal == NULL ? CS_T_ASSESS_OPERATORS_DOWNTIME
                               : it->is_lost    ? CS_T_ASSESS_OPERATORS_MISS
                                                : CS_T_ASSESS_OPERATORS_WORSE;
-    return cs_join(words, cs_doc_fixed(words, CS_T_ASSESS_OPERATORS_OUTSIDE), " ",
-                   CS_SAID(words, text, {"domain", it->place},
-                           {"name", summary->subjects[it->subject].in_text},
-                           {"target", it->goal == NULL ? "" : cs_say_goal(words, it->goal)}));
+    return CS_SAID(words, text, {"domain", it->place},
+                   {"name", summary->subjects[it->subject].in_text},
+                   {"target", it->goal == NULL ? "" : it->goal->text});
 }
 
 static const char *say_lost_operators(const struct cs_assessment_summary *summary)

@@ -21,30 +21,41 @@ static const char *say_ranges(const struct cs_assessment_summary *summary)
                                        {"ranges", cs_short_list_text(words, &ranges)});
 }
 
-/* Of each target that depends on the case. */
+/* Lower is more in doubt. A met target that may be missed comes before the reverse. */
+static double doubt_order(const struct cs_assessment *assessment, size_t goal)
+{
+    const double chance = assessment->after.chances.each[goal];
+    return assessment->after.combination->standings[goal].result == CS_TARGET_MISSED ? 2 - chance
+                                                                                     : chance;
+}
+
+/* Of the target that is most in doubt; NULL: none depends on the case. */
 static const char *say_chances(const struct cs_assessment_summary *summary)
 {
-    const struct cs_document *words = summary->words;
     const struct cs_assessment *assessment = summary->assessment;
-    struct cs_short_list list = {0};
+    const struct cs_chances *chances = &assessment->after.chances;
+    size_t most = SIZE_MAX;
     for (size_t g = 0; g < assessment->n_goals; g++) {
-        const struct cs_goal *goal = &assessment->goals[g];
-        const double chance = assessment->after.chances.each[g];
-        if (cs_is_open(chance) || (goal->kind == CS_GOAL_AVAILABILITY &&
-                                   assessment->after.chances.all >= CS_NEARLY_ALL)) {
-            cs_short_list_add(
-                words, &list,
-                CS_SAID(words,
-                        assessment->n_goals == 1 ? CS_T_ASSESS_CHANCE : CS_T_ASSESS_CHANCE_OF,
-                        {"name", summary->subjects[goal->subject].in_text}, {"target", goal->text},
-                        {"cases", cs_say_cases(words, chance)}));
+        const bool is_due = cs_is_open(chances->each[g]) ||
+                            (assessment->goals[g].kind == CS_GOAL_AVAILABILITY &&
+                             chances->all >= CS_NEARLY_ALL);
+        if (is_due &&
+            (most == SIZE_MAX || doubt_order(assessment, g) < doubt_order(assessment, most))) {
+            most = g;
         }
     }
-    return list.count == 0
-               ? NULL
-               : CS_SAID(words,
-                         assessment->n_steps > 0 ? CS_T_ASSESS_CHANCES_AFTER : CS_T_ASSESS_CHANCES,
-                         {"list", cs_short_list_text(words, &list)});
+    if (most == SIZE_MAX) {
+        return NULL;
+    }
+    const struct cs_goal *goal = &assessment->goals[most];
+    return CS_SAID(
+        summary->words,
+        assessment->n_goals > 1   ? CS_T_ASSESS_CHANCE_OF
+        : assessment->n_steps > 0 ? CS_T_ASSESS_CHANCES_AFTER
+                                  : CS_T_ASSESS_CHANCES,
+        {"name", summary->subjects[goal->subject].in_text}, {"target", goal->text},
+        {"then", assessment->n_steps > 0 ? cs_doc_fixed(summary->words, CS_T_ASSESS_THEN) : ""},
+        {"cases", cs_say_cases(summary->words, chances->each[most])});
 }
 
 void cs_select_doubts(struct cs_assessment_summary *summary)

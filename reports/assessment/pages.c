@@ -68,26 +68,8 @@ static void add_costs(const struct cs_assessment_layout *layout)
     }
 }
 
-static bool has_all_findings(const struct cs_assessment_layout *layout)
-{
-    return layout->is_terminal || layout->document->cover->is_full;
-}
-
-static const char *say_review(const struct cs_assessment_layout *layout, int side,
-                              const struct cs_design_review *review)
-{
-    const struct cs_document *words = layout->document;
-    const struct cs_review_summary *summary = cs_review_summary_make(
-        words->arena, words->cover->language, review);
-    size_t count = cs_count_main_findings(summary);
-    return CS_SAID(words, CS_T_ASSESS_REVIEW_FINDS, {"design", cs_assessment_side(words, side)},
-                   {"counts", has_all_findings(layout)
-                                  ? summary->totals
-                                  : cs_say_counted(words, count,
-                                                   count == 0 ? CS_T_ASSESS_NO_FINDINGS
-                                                              : CS_T_ASSESS_FINDINGS)});
-}
-
+/* What the changes leave, since they are listed already. The appendix has every finding of the
+ * user's file. */
 static void add_review(const struct cs_assessment_layout *layout)
 {
     struct cs_document *document = layout->document;
@@ -95,15 +77,21 @@ static void add_review(const struct cs_assessment_layout *layout)
     if (report->review == NULL) {
         return;
     }
-    bool has_after = cs_assessment_sides(layout) > 1 && report->review_after != NULL;
-    cs_summary_section(document, "review", cs_doc_fixed(document, CS_T_REVIEW),
-                       has_after ? cs_doc_fixed(document, CS_T_ASSESS_WITHOUT_CHANGES) : NULL);
-    cs_doc_text(document, CS_INK_PLAIN,
-                has_after ? say_review(layout, CS_AFTER, report->review_after)
-                          : say_review(layout, CS_BEFORE, report->review));
+    const bool has_all = layout->is_terminal || document->cover->is_full;
+    const bool has_after = cs_assessment_sides(layout) > 1 && report->review_after != NULL;
     const struct cs_review_summary *review = cs_review_summary_make(
-        document->arena, document->cover->language, report->review);
-    if (has_all_findings(layout)) {
+        document->arena, document->cover->language,
+        has_after && !has_all ? report->review_after : report->review);
+    cs_summary_section(document, "review", cs_doc_fixed(document, CS_T_REVIEW),
+                       has_after ? cs_assessment_side(document, has_all ? CS_BEFORE : CS_AFTER)
+                                 : NULL);
+    if (has_all || cs_count_main_findings(review) == 0) {
+        cs_doc_text(document, CS_INK_PLAIN,
+                    CS_SAID(document, CS_T_ASSESS_REVIEW_FINDS,
+                            {"counts", has_all ? review->totals
+                                               : cs_doc_fixed(document, CS_T_ASSESS_NO_FINDINGS)}));
+    }
+    if (has_all) {
         (void)cs_doc_findings(document, review);
     } else {
         cs_doc_main_findings(document, review);

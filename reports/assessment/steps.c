@@ -1,4 +1,6 @@
 /* The recommended changes as rows: what each is for, and the downtime that it leaves. */
+#include <string.h>
+
 #include "reports/assessment/summary.h"
 #include "reports/language/names.h"
 
@@ -95,16 +97,31 @@ static struct cs_change_row row_of(const struct cs_assessment_summary *summary,
         .meets_all = reached->meets_all};
 }
 
+/* "Move A and B to C" for "Move A to C" and "Move B to C"; NULL unless they begin and end alike. */
+static const char *merge_titles(const struct cs_document *words, const char *one, const char *other)
+{
+    const char *end = strstr(one, " from "), *other_end = strstr(other, " from ");
+    const size_t verb = strcspn(one, " ") + 1;
+    return end == NULL || !cs_same_text(end, other_end) || strncmp(one, other, verb) != 0
+               ? NULL
+               : CS_SAID(words, CS_T_AND_LAST,
+                         {"first", cs_arena_text(words->arena, one, (size_t)(end - one))},
+                         {"last", other + verb});
+}
+
 /* The titles of the catalogue begin with a verb, which needs no capital after "and". */
 static const char *say_title(const struct cs_document *words, const struct cs_upgrade_step *step)
 {
     const char *title = step->upgrades[0]->title;
     for (size_t i = 1; i < step->n_upgrades; i++) {
         char *next = cs_arena_printf(words->arena, "%s", step->upgrades[i]->title);
-        if (!step->upgrades[i]->is_users && next[0] >= 'A' && next[0] <= 'Z') {
-            next[0] = (char)(next[0] - 'A' + 'a');
+        const char *merged = NULL;
+        if (!step->upgrades[i]->is_users) {
+            merged = merge_titles(words, title, next);
+            next[0] = cs_ascii_lower(next[0]);
         }
-        title = CS_SAID(words, CS_T_AND_ALSO, {"first", title}, {"second", next});
+        title = merged != NULL ? merged
+                               : CS_SAID(words, CS_T_AND_ALSO, {"first", title}, {"second", next});
     }
     return title;
 }

@@ -210,7 +210,12 @@ void cs_select_doubts(struct cs_assessment_summary *summary);
 const struct cs_range_row *cs_assessment_range_rows(const struct cs_assessment_summary *summary,
                                                     size_t *count); /* doubts.c */
 
-/* architecture.c: why the other one is named, in a sentence. */
+/* ---- architecture.c ---- */
+
+/* Whether another architecture is named that meets a target. */
+bool cs_has_rival_architecture(const struct cs_assessment *assessment);
+
+/* Why the other one is named, in a sentence. */
 const char *cs_say_other_architecture(const struct cs_document *words,
                                       const struct cs_other_architecture *other);
 

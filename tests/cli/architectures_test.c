@@ -262,7 +262,7 @@ Test(architectures, assess_names_the_risk_of_a_pair_and_guesses_no_cost)
 {
     expect(CLUSTER ASSESS "--target 'Log in=99.96%' --width 900 >o; tr -s ' ' <o", 0,
            "Standard 5 purchases 1 of 1\n Failover pair Express 2 purchases 1 of 1\n");
-    expect("cat o", 0, "a network failure can make both servers lead");
+    expect("cat o", 0, "A network failure can lose changes by split brain");
 }
 
 Test(architectures, assess_changes_it_if_that_is_cheaper)

@@ -70,7 +70,7 @@ Test(assess, a_limit_that_the_place_of_the_operators_defeats_says_so)
         "@ init design d.json --template xprotect --sites 2 --control-room B >o; "
         "@ assess d.json --years 2 --jobs 1 " ONLY("none") "--target 'Log in=site 10m' --json | "
                                                            "jq -r .summary.operators | cut -d, -f1",
-        0, "Operators work in Site B\n");
+        0, "The operators lose their workstations when Site B fails\n");
 }
 
 Test(assess, the_cheapest_choice_names_the_unpriced_purchases_that_help)
@@ -249,7 +249,7 @@ Test(assess, the_screen_has_the_warnings_and_assumptions_that_decide)
     expect("for set in Title=Unplaced 'Computers[OPS1].FaultDomain=Room C'; do @ assess d.json "
            "--years 10 --jobs 1 --target 'Log in=room 10m' "
            "--set \"$set\" --json | jq '.summary.operators | tostring | "
-           "test(\"no place.*operators in Room A, log-in would miss\")'; done",
+           "test(\"operators work in Room A, log-in misses\")'; done",
            0, "true\nfalse\n");
 }
 

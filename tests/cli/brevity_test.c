@@ -164,3 +164,30 @@ Test(brevity, a_negligible_difference_is_said_once_and_not_called_insignificant)
     expect("@ compare d.json --with Cluster.SameSubnetThreshold=5 --years 1000 --width 900", 0,
            "No meaningful difference for log-in.\nLog-in has ");
 }
+
+Test(brevity, an_assessment_says_one_move_of_two_witnesses_and_one_doubt)
+{
+    expect("@ init design d.json --template xprotect --rooms 2 --witness-in A --routes 2 --target "
+           "'Log in=room 4m' --target 'Log in=99.97%' >o; @ assess d.json --years 50 --forbid "
+           "architecture --width 900 >s; "
+           "grep -o 'cases' s | wc -l",
+           0, "1\n");
+    expect("cat s", 0, "Move the witness share and the mirror's witness from Room A to a third");
+}
+
+Test(brevity, an_architecture_that_meets_no_target_gets_no_table)
+{
+    expect("@ init design d.json --template xprotect --nodes S --target 'Log in=1m' >o; @ assess "
+           "d.json --years 20 --width 900 | grep -c -e 'Targets met' -e 'Plausible downtime' -e "
+           "'may come closer: see compare'",
+           0, "1\n");
+}
+
+Test(brevity, the_review_in_an_assessment_leaves_out_what_the_changes_correct)
+{
+    expect(
+        "@ init design d.json --template xprotect --controllers 1 --target 'Log in=99.97%' >o; "
+        "@ assess d.json --years 50 --forbid mirror --forbid architecture --report r.md | grep -c "
+        "'second storage controller'; echo findings: $(grep -c 'only one controller' r.md)",
+        0, "1\nfindings: 0\n");
+}

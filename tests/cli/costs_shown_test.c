@@ -31,7 +31,7 @@ Test(costs_shown, a_comparison_prices_the_equipment_that_differs)
 {
     expect(CLUSTER_AND_PAIR "@ compare a.json b.json --years 20 --width 900 | tr -s ' ' | tee o", 0,
            "shared storage (EUR 20,000), heartbeat network (EUR 400) EUR 20,400\n");
-    expect("cat o", 0, "failover licence (EUR 4,500) EUR 4,500\nB: Without a heartbeat cable");
+    expect("cat o", 0, "failover licence (EUR 4,500) EUR 4,500\nB: A network failure can lose");
 }
 
 Test(costs_shown, an_owned_design_needs_no_equipment)

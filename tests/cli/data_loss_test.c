@@ -104,7 +104,7 @@ Test(data_loss, no_advice_promises_a_target_that_it_meets_only_by_luck)
     expect("@ weak-points d.json --single-only --width 900", 1,
            "Add another failover recording server. A target stays missed.");
     expect("@ campaign d.json --years 200 --report r.md >o; grep -A1 'Add another failover' r.md",
-           0, "This alone meets no target that is missed.");
+           0, "No further target is met.");
     expect("cat o", 0, "at what cost: clustersim assess");
 }
 

@@ -93,7 +93,7 @@ Test(first_reading, a_standby_for_an_edition_without_failover_recording_has_a_wa
 Test(first_reading, weak_points_names_the_data_at_risk_without_a_target_for_it)
 {
     expect(INIT("--template failover-pair") "@ weak-points d.json --single-only" WIDE, 0,
-           "its own route, a network failure can make both servers lead, which loses changes");
+           "can lose changes by split brain, unless a heartbeat cable takes another route");
     expect(INIT("--template xprotect --nodes S") "@ weak-points d.json --single-only" WIDE, 0,
            "The databases can lose 24 h of changes. Cause: ");
 }
@@ -102,7 +102,7 @@ Test(first_reading, an_assessment_names_a_split_brain_among_the_remaining_risks)
 {
     expect(INIT("--template failover-pair") "@ assess d.json --years 20 --target 'Log in=99%' "
                                             "--report r.md >o; grep -A9 '^## Remaining' r.md",
-           0, "can make both servers lead");
+           0, "can lose changes by split brain");
 }
 
 Test(first_reading, a_met_target_for_data_says_nothing_about_an_outage)

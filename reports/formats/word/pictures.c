@@ -105,12 +105,8 @@ void cs_word_figure(struct cs_word *word, const struct cs_block *block)
         cs_word_begin(word,
                       (struct cs_word_paragraph){.style = CS_STYLE_FIGURE,
                                                  .keeps = has_caption && i + 1 == emfs.count});
-        struct cs_word_picture picture = cs_word_add_emf(word, &emfs.list[i]);
-        if (block->picture == CS_PICTURE_DESIGN_BRIEF) { /* drawn for a column, but alone here */
-            picture.width += picture.width / 3;
-            picture.height += picture.height / 3;
-        }
-        cs_word_picture(word, picture, block->words[0].text, word->width, height);
+        cs_word_picture(word, cs_word_add_emf(word, &emfs.list[i]), block->words[0].text,
+                        word->width, height);
         cs_word_end(word);
     }
     if (emfs.count > 0 && has_caption) {
