@@ -192,13 +192,29 @@ static struct cs_chosen settle(struct cs_space *space, struct cs_point *best, si
                : choice;
 }
 
+/* Settling evaluates further sets, and one of them may beat the best that it began with. */
+static struct cs_chosen settle_for_best(struct cs_space *space, struct cs_point *best,
+                                        int64_t cents, size_t most)
+{
+    const double margin = 0.005; /* of a target */
+    for (;;) {
+        const struct cs_chosen choice = settle(space, best, most);
+        struct cs_point *further = cs_furthest_point(space, cents);
+        if (choice.point == NULL || !cs_is_further(cs_progress_of(space, further->values),
+                                                   cs_progress_of(space, best->values), margin)) {
+            return choice;
+        }
+        best = further;
+    }
+}
+
 struct cs_chosen cs_choose(struct cs_space *space, size_t most)
 {
     const struct cs_chosen meeting = cs_choose_cheapest(space, space->problem.limits, most);
     if (meeting.point != NULL || space->interrupted) {
         return meeting;
     }
-    struct cs_chosen choice = settle(space, climb(space), most);
+    struct cs_chosen choice = settle_for_best(space, climb(space), INT64_MAX, most);
     choice.is_cut_short = choice.is_cut_short || meeting.is_cut_short;
     return choice;
 }
@@ -206,7 +222,7 @@ struct cs_chosen cs_choose(struct cs_space *space, size_t most)
 struct cs_chosen cs_choose_within(struct cs_space *space, int64_t cents, size_t most)
 {
     const struct cs_chosen best = cs_best_affordable(space, cents, most);
-    struct cs_chosen choice = settle(space, best.point, most);
+    struct cs_chosen choice = settle_for_best(space, best.point, cents, most);
     choice.is_cut_short = choice.is_cut_short || best.is_cut_short;
     return choice;
 }

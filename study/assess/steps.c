@@ -9,12 +9,13 @@ struct unit {
     cs_upgrade_set from; /* the set to which it was added then */
 };
 
+/* Towards a goal: a step that comes before the one it depends on would get the wrong reason. */
 static bool helps(struct cs_space *space, cs_upgrade_set from, cs_upgrade_set more)
 {
     const struct cs_point *before = cs_space_find(space, from);
     const struct cs_point *after = cs_space_point(space, from | more);
     bool any = false;
-    for (size_t v = 0; after != NULL && v <= space->problem.n_goals; v++) {
+    for (size_t v = 0; after != NULL && v < space->problem.n_goals; v++) {
         any = any || cs_is_clearly_less(after->values[v], before->values[v]);
     }
     return any;
