@@ -41,7 +41,7 @@ struct choice {
 };
 
 /* Of several that remove a finding, the first is kept. It gives way to a cheaper one that adds no
- * more warnings. */
+ * warning. */
 static void try_candidate(const struct choice *choice, const struct cs_source *source,
                           const struct cs_candidate *candidate)
 {
@@ -53,8 +53,8 @@ static void try_candidate(const struct choice *choice, const struct cs_source *s
     struct cs_advice *advice = NULL;
     for (size_t i = 0; !change.adds_error && i < e->review->n_findings; i++) {
         const struct cs_candidate *rival = choice->candidates[i];
-        if ((rival != NULL && (!cs_is_cheaper(design, candidate, rival) ||
-                               change.n_warnings > choice->advice[i]->n_announces)) ||
+        if ((rival != NULL &&
+             (!cs_is_cheaper(design, candidate, rival) || change.n_warnings > 0)) ||
             e->review->sorted[i]->check == CS_K_ASSUMED_UNSAID ||
             !removes(e->review, changed, e->review->sorted[i])) {
             continue;
