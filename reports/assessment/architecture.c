@@ -3,14 +3,6 @@
 #include "reports/campaigns/architectures/layout.h"
 #include "sim/base/json_writer.h"
 
-bool cs_has_rival_architecture(const struct cs_assessment *assessment)
-{
-    const struct cs_other_architecture *other = assessment->architecture;
-    return other != NULL &&
-           (other->reason == CS_OTHER_MEETS_MORE ||
-            cs_count_standings(other->way.standings, assessment->n_goals, CS_TARGET_MET) > 0);
-}
-
 const char *cs_say_other_architecture(const struct cs_document *words,
                                       const struct cs_other_architecture *other)
 {

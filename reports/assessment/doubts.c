@@ -1,11 +1,25 @@
 /* How sure the answer of an assessment is: the chances of its targets, and the ranges. */
 #include "reports/assessment/summary.h"
 
+/* Without targets, or with an availability that is not surely met. */
+static bool is_downtime_asked(const struct cs_assessment *assessment)
+{
+    bool is = assessment->n_goals == 0;
+    for (size_t g = 0; g < assessment->n_goals; g++) {
+        is |= assessment->goals[g].kind == CS_GOAL_AVAILABILITY &&
+              assessment->after.chances.each[g] < CS_NEARLY_ALL;
+    }
+    return is;
+}
+
 /* Without a target that the cases decide: how far the downtime moves. */
 static const char *say_ranges(const struct cs_assessment_summary *summary)
 {
     const struct cs_document *words = summary->words;
     struct cs_short_list ranges = {0};
+    if (!is_downtime_asked(summary->assessment)) {
+        return NULL;
+    }
     for (size_t s = 0; s < summary->assessment->n_subjects; s++) {
         const char *range = cs_say_plausible(words, summary->subjects[s].services[CS_AFTER]);
         if (range != NULL) {

@@ -29,10 +29,10 @@ const char *cs_say_changes(const struct cs_assessment_summary *summary,
     size_t count = design == assessment->after.combination ? assessment->n_steps
                                                            : design->n_upgrades;
     const char *changes = cs_say_counted(words, count, CS_T_ASSESS_CHANGES);
-    return design->price.text == NULL || design->price.unpriced > 0
+    return design->price.text == NULL
                ? changes
                : CS_SAID(words, CS_T_ASSESS_CHANGES_FOR, {"changes", changes},
-                         {"price", design->price.text});
+                         {"price", cs_say_price(words, &design->price)});
 }
 
 bool cs_combination_has(const struct cs_combination *combination, const struct cs_upgrade *upgrade)

@@ -78,7 +78,8 @@ CS_MUST_USE bool cs_assessment_chart_draw(const struct cs_assessment_summary *su
  * changes, as sentences; else NULL. */
 const char *cs_say_recording_risk(const struct cs_assessment_layout *layout);
 
-/* The same for data that a single failure destroys, unless a target limits that. */
+/* The same for data that a single failure destroys, unless a target limits that. A screen has only
+ * the loss of all data. */
 const char *cs_say_data_risk(const struct cs_assessment_layout *layout);
 
 #endif

@@ -74,18 +74,6 @@ static void add_alternatives(const struct cs_assessment_layout *layout)
     cs_doc_gap(document);
 }
 
-/* Unless the verdict has it, or it is a range of downtimes that no target is about. */
-static bool needs_robustness(const struct cs_assessment_summary *summary)
-{
-    const struct cs_assessment *assessment = summary->assessment;
-    bool is_asked = assessment->n_goals == 0;
-    for (size_t g = 0; g < assessment->n_goals; g++) {
-        is_asked |= assessment->goals[g].kind == CS_GOAL_AVAILABILITY ||
-                    cs_is_open(assessment->after.chances.each[g]);
-    }
-    return is_asked && !cs_is_met_uncertainly(assessment);
-}
-
 void cs_assessment_add_overview(const struct cs_assessment_layout *layout)
 {
     struct cs_document *document = layout->document;
@@ -93,7 +81,7 @@ void cs_assessment_add_overview(const struct cs_assessment_layout *layout)
     const bool needs_causes = summary->goals.count == 0 ||
                               (summary->assessment->verdict == CS_ASSESS_OUT_OF_REACH &&
                                summary->n_alternatives == 0);
-    const bool has_rival = cs_has_rival_architecture(summary->assessment);
+    const bool has_other = summary->assessment->architecture != NULL;
     cs_tell_paragraphs(document, &summary->warnings);
     if (summary->goals.count > 0) {
         add_targets(layout);
@@ -107,13 +95,13 @@ void cs_assessment_add_overview(const struct cs_assessment_layout *layout)
                     CS_SAID(document, CS_T_ASSESS_RESERVE,
                             {"text", cs_say_reserve(document, summary->assessment->reserve)}));
     }
-    if (summary->n_alternatives > 0 || has_rival) {
+    if (summary->n_alternatives > 0 || has_other) {
         cs_doc_section(document, "alternatives", CS_T_ASSESS_ALTERNATIVES);
     }
     if (summary->n_alternatives > 0) {
         add_alternatives(layout);
     }
-    if (has_rival) {
+    if (has_other) {
         cs_assessment_add_both_ways(layout);
     }
     cs_doc_section(document, "risks", CS_T_ASSESS_RISKS);
@@ -121,10 +109,10 @@ void cs_assessment_add_overview(const struct cs_assessment_layout *layout)
                      needs_causes || !document->is_screen ? summary->remaining : NULL);
     cs_tell_optional(document, CS_INK_PLAIN,
                      document->is_screen ? NULL : cs_say_recording_risk(layout));
-    cs_tell_optional(document, CS_INK_PLAIN, document->is_screen ? NULL : cs_say_data_risk(layout));
+    cs_tell_optional(document, CS_INK_PLAIN, cs_say_data_risk(layout));
     cs_tell_optional(document, CS_INK_PLAIN, summary->operators);
     cs_tell_optional(document, CS_INK_PLAIN,
-                     needs_robustness(summary) ? summary->robustness : NULL);
+                     cs_is_met_uncertainly(summary->assessment) ? NULL : summary->robustness);
     const char *const notes[] = {summary->budget,
                                  summary->choice,
                                  layout->is_terminal ? summary->assessment->unused_prices : NULL,

@@ -270,7 +270,7 @@ static struct cs_change_row step_row(const struct cs_assessment_summary *summary
         const struct cs_upgrade *upgrade = step->upgrades[i];
         effect = cs_join(words, effect, " ",
                          upgrade->is_users ? cs_doc_fixed(words, CS_T_ASSESS_ON_REQUEST)
-                                           : upgrade->drawback);
+                                           : upgrade->lasting_drawback);
     }
 
     const char *against = step->n_removes > 0 ? say_limited_types(summary, place) : NULL;

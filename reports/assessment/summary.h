@@ -118,7 +118,7 @@ const char *cs_say_counted(const struct cs_document *words, size_t count, enum c
 /* A sum of money, which may be 0. */
 const char *cs_say_amount(const struct cs_document *words, const struct cs_price *amount);
 
-/* "3 changes for EUR 17,000"; without the price if a purchase has none. Of the recommended design,
+/* "3 changes for EUR 17,000"; without the price if no purchase has one. Of the recommended design,
  * each step counts as one change, as in its table. */
 const char *cs_say_changes(const struct cs_assessment_summary *summary,
                            const struct cs_combination *design);
@@ -210,12 +210,7 @@ void cs_select_doubts(struct cs_assessment_summary *summary);
 const struct cs_range_row *cs_assessment_range_rows(const struct cs_assessment_summary *summary,
                                                     size_t *count); /* doubts.c */
 
-/* ---- architecture.c ---- */
-
-/* Whether another architecture is named that meets a target. */
-bool cs_has_rival_architecture(const struct cs_assessment *assessment);
-
-/* Why the other one is named, in a sentence. */
+/* architecture.c: why the other one is named, in a sentence. */
 const char *cs_say_other_architecture(const struct cs_document *words,
                                       const struct cs_other_architecture *other);
 

@@ -206,10 +206,7 @@ void cs_select_verdict(struct cs_assessment_summary *summary)
         summary->sentence = cs_join(
             words, cs_is_met_uncertainly(summary->assessment) ? summary->robustness : NULL, " ",
             cs_join(words, say_outlook(summary), " ",
-                    other == NULL ? NULL
-                    : cs_has_rival_architecture(summary->assessment)
-                        ? cs_say_other_architecture(words, other)
-                        : cs_doc_fixed(words, CS_T_WAYS_OTHER_MISSES)));
+                    other == NULL ? NULL : cs_say_other_architecture(words, other)));
     }
     for (size_t i = 0; i < summary->assessment->n_untested; i++) {
         summary->sentence = cs_join(

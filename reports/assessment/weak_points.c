@@ -42,9 +42,12 @@ const char *cs_say_recording_risk(const struct cs_assessment_layout *layout)
 
 const char *cs_say_data_risk(const struct cs_assessment_layout *layout)
 {
-    return layout->summary->designs[CS_AFTER]->points == NULL
+    const struct cs_document *words = layout->document;
+    const struct cs_data_at_risk *risk = &layout->summary->designs[CS_AFTER]->loss;
+    return words->is_screen && risk->disaster == NULL && risk->most < CS_TIME_MAX
                ? NULL
-               : summarize(layout, CS_AFTER)->data_at_risk;
+               : cs_weak_say_data_at_risk(
+                     &(struct cs_weak_words){words->arena, words->cover->language}, risk);
 }
 
 /* The lists share a table, so that their columns line up. Each begins with a row for its title. */

@@ -40,9 +40,10 @@ const char *cs_doc_advice_effect(const struct cs_document *document, const struc
 {
     bool is_run = document->report != NULL; /* other runs may not */
     enum cs_fixed_text all = advice->overlaps ? CS_T_LEAD_FIXES_ALONE : CS_T_LEAD_FIXES_ALL;
-    enum cs_fixed_text text = advice->fixes >= missed ? (is_run ? CS_T_LEAD_FIXES_RUN : all)
-                              : advice->fixes > 0     ? CS_T_LEAD_FIXES
-                                                      : CS_T_LEAD_FIXES_NONE;
+    enum cs_fixed_text text = advice->trades_data       ? CS_T_LEAD_FIXES_BUT
+                              : advice->fixes >= missed ? (is_run ? CS_T_LEAD_FIXES_RUN : all)
+                              : advice->fixes > 0       ? CS_T_LEAD_FIXES
+                                                        : CS_T_LEAD_FIXES_NONE;
     if (missed == 0 || advice->kind != CS_ADVICE_CHANGE) {
         return advice->effect;
     }

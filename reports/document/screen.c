@@ -147,6 +147,9 @@ static void say_advice(struct cs_document *document, const struct cs_summary *su
                     FILLED(document, CS_T_PROCEDURE_FIRST, {"title", advice->list[0].title},
                            {"effect", advice->list[0].effect}));
     } else if (advice->list[0].kind == CS_ADVICE_NOT_SIMULATED) {
+        if (advice->list->price == NULL && advice->list->purchases > 0) { /* nothing counted them */
+            cost = cs_doc_fixed(document, CS_T_ADVICE_NOT_PRICED);
+        }
         cs_doc_text(document, CS_INK_PLAIN,
                     FILLED(document,
                            advice->list[0].is_assessed ? CS_T_ADVICE_FIRST_ASSESSED

@@ -397,15 +397,20 @@ static void add_change(struct cs_weak_summary *summary, const struct cs_weak_row
             {"title", cs_advice_with_cost(words->arena, words->language, what, row->advice)})};
 }
 
-/* Whether the row is negligible, or its untried remedy is already given for another part. */
-static bool can_wait(const struct cs_weak_summary *summary, const struct cs_weak_row *row)
+/* Whether the row's untried remedy is already given for another part. */
+static bool repeats_remedy(const struct cs_weak_summary *summary, const struct cs_weak_row *row)
 {
     bool repeats = false;
     for (size_t i = 0; row->advice != NULL && i < summary->n_changes; i++) {
         repeats |= row->advice->kind == CS_ADVICE_NOT_SIMULATED &&
                    cs_same_text(row->advice->removes, summary->changes[i].advice->removes);
     }
-    return repeats || is_negligible(summary, row);
+    return repeats;
+}
+
+static bool can_wait(const struct cs_weak_summary *summary, const struct cs_weak_row *row)
+{
+    return repeats_remedy(summary, row) || is_negligible(summary, row);
 }
 
 /* The rows of the summary, each list in turn. Nothing is bought for one that can wait. */
@@ -432,7 +437,7 @@ static void select_changes(struct cs_weak_summary *summary)
         add_change(summary, summary->changes[i].row);
     }
     for (size_t i = 0; i < singles->n_shown; i++) {
-        if (singles->shown[i]->finding->missed) {
+        if (singles->shown[i]->finding->missed && !repeats_remedy(summary, singles->shown[i])) {
             add_change(summary, singles->shown[i]);
         }
     }
@@ -583,28 +588,38 @@ static void select_targets(struct cs_weak_summary *summary)
     }
 }
 
+const char *cs_weak_say_data_at_risk(const struct cs_weak_words *words,
+                                     const struct cs_data_at_risk *risk)
+{
+    const char *const *texts = words->language->texts;
+    const bool is_all = risk->most == CS_TIME_MAX;
+    const char *split = risk->repair == NULL ? NULL : texts[CS_T_WAYS_SPLIT];
+    if (risk->disaster != NULL && !is_all) {
+        const char *text = CS_WEAK_SAY(words, CS_T_WEAK_DISASTER, {"failure", risk->disaster});
+        return split == NULL ? text : cs_arena_printf(words->arena, "%s %s", text, split);
+    }
+    if (risk->most == 0 || risk->is_unknown) {
+        return NULL;
+    }
+    return split != NULL
+               ? split
+               : CS_WEAK_SAY(
+                     words, CS_T_WEAK_DATA_AT_RISK, {"failure", risk->title},
+                     {"data", is_all ? texts[CS_T_ALL_DATA]
+                                     : CS_WEAK_SAY(words, CS_T_WAYS_CHANGES_OF,
+                                                   {"span", cs_weak_span(words, risk->most)})});
+}
+
 /* A target for data loss has said it already. */
 static void select_data_at_risk(struct cs_weak_summary *summary)
 {
-    const struct cs_weak_words *words = &summary->words;
-    const struct cs_data_at_risk *it = &summary->points->data_at_risk;
-    if (it->most == 0 || it->is_unknown) {
-        return;
-    }
     for (size_t i = 0; i < summary->points->n_losses; i++) {
         if (summary->points->losses[i].unstored == NULL) {
             return;
         }
     }
-    const bool is_all = it->most == CS_TIME_MAX;
-    summary->data_at_risk = CS_WEAK_SAY(
-        words, CS_T_WEAK_DATA_AT_RISK, {"failure", it->title},
-        {"data", is_all ? fixed(summary, CS_T_ALL_DATA)
-                        : CS_WEAK_SAY(words, CS_T_WAYS_CHANGES_OF,
-                                      {"span", cs_weak_span(words, it->most)})});
-    if (it->repair != NULL) {
-        summary->data_at_risk = fixed(summary, CS_T_WAYS_SPLIT);
-    }
+    summary->data_at_risk = cs_weak_say_data_at_risk(&summary->words,
+                                                     &summary->points->data_at_risk);
 }
 
 static void select_errors(struct cs_weak_summary *summary)

@@ -191,6 +191,10 @@ const char *cs_weak_join(const struct cs_weak_words *words, const char *const *i
 /* What a recommendation makes worse; NULL: that was not tested. */
 const char *cs_weak_side_effects(const struct cs_advice *advice);
 
+/* Sentences; NULL: no data is known to be at risk. */
+const char *cs_weak_say_data_at_risk(const struct cs_weak_words *words,
+                                     const struct cs_data_at_risk *risk);
+
 /* The verdict on a target for data loss, in sentences. */
 const char *cs_weak_say_loss(const struct cs_weak_words *words, const struct cs_weak_loss *loss);
 

@@ -114,9 +114,10 @@ bool cs_propose_backups(const struct cs_evidence *e, int place, struct cs_candid
     cs_time allowed = CS_NEVER;
     for (int i = 0; place == 0 && e->story == NULL && i < design->n_targets; i++) {
         const struct cs_service_target *target = &design->targets[i];
-        if (target->n_databases > 0 && target->data_loss >= CS_MINUTE &&
-            target->data_loss < allowed) {
-            allowed = target->data_loss / CS_MINUTE * CS_MINUTE;
+        if (target->n_databases > 0 && target->data_loss > 0 && target->data_loss < allowed) {
+            /* No backup is more frequent, but that comes close to a stricter target. */
+            allowed = target->data_loss < CS_MINUTE ? CS_MINUTE
+                                                    : target->data_loss / CS_MINUTE * CS_MINUTE;
         }
     }
     for (int i = 0; allowed != CS_NEVER && i < design->sql.n_databases; i++) {

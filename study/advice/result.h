@@ -71,6 +71,7 @@ struct cs_advice {
     const char *effect;    /* "Log in: 3 min 12 s instead of 33 min 9 s" */
     const char *drawback;  /* a sentence */
     const char *unhelped;  /* sentences: lost data, equals of the service that stay down; NULL */
+    bool trades_data;      /* it ends the outage, but then a target for data loss is missed */
     bool saves_data;       /* the run loses data only without the change */
     /* Makes the change when added to the command; quoted for a shell. "": there is nothing to
      * change. */

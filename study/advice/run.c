@@ -86,6 +86,7 @@ static bool is_limit(const struct cs_expect_verdict *verdict)
            (verdict->expect != NULL && strcmp(verdict->expect->what, "outage-at-most") == 0);
 }
 
+/* The operator's procedure is the only way out of its outage, even if it loses data. */
 static void compare_verdicts(const struct cs_judgement *before, const struct cs_judgement *after,
                              struct cs_trial *trial)
 {
@@ -95,6 +96,11 @@ static void compare_verdicts(const struct cs_judgement *before, const struct cs_
         const struct cs_expect_verdict *was = &before->expectations[i];
         bool passes = after->expectations[i].verdict == CS_VERDICT_PASS;
         worse = was->verdict == CS_VERDICT_PASS && !passes && is_limit(was);
+        if (worse && trial->candidate->remedy == CS_R_RUNBOOK && is_target(was) &&
+            !cs_is_outage_target(was)) {
+            trial->trades_data = true;
+            worse = false;
+        }
         trial->fixes += was->verdict == CS_VERDICT_FAIL && passes && is_target(was);
     }
     for (size_t i = 0; !worse && i < after->rule_count; i++) {
@@ -139,7 +145,7 @@ static void confirm_fixes(const struct advisor *advisor, struct cs_trial *trial,
         struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
         const struct cs_story *story = cs_trial_story(arena, trial->scenario, options, i);
         const struct cs_judgement *judgement = cs_oracle_judge(arena, story->trace);
-        struct cs_trial other = {0};
+        struct cs_trial other = {.candidate = trial->candidate};
         if (i < CS_ADVICE_RUNS) {
             trial->totals[i] = add_up(advisor, story, NULL);
         }
@@ -331,7 +337,7 @@ static void add_data_loss(const struct advisor *advisor, const struct cs_trial *
     if (advice->saves_data) {
         advice->effect = CS_FILLED(advisor->arena, language, CS_T_ADVICE_SAVES_DATA,
                                    {"text", advice->effect});
-    } else if (trial->loses_data) {
+    } else if (trial->loses_data && !trial->trades_data) {
         const char *text =
             language->texts[lost ? CS_T_ADVICE_STILL_LOSES_DATA : CS_T_ADVICE_LOSES_DATA];
         advice->unhelped = advice->unhelped == NULL
@@ -348,6 +354,7 @@ static void recommend(struct advisor *advisor, const struct cs_trial *trial, siz
     struct cs_advice advice = cs_advice_of(advisor->arena, advisor->run->scenario->design,
                                            trial->candidate);
     advice.fixes = trial->fixes;
+    advice.trades_data = trial->trades_data;
     advice.service = service.served->told->id;
     advice.before = service.served->total;
     advice.after = trial->downtime[place].total;

@@ -22,6 +22,7 @@ struct cs_trial {
     const struct cs_candidate *candidate;
     const struct cs_scenario *scenario; /* with the change */
     bool spoils;                        /* something fails that did not */
+    bool trades_data;    /* a target for data loss does, as the price of ending the outage */
     size_t fixes;        /* missed targets that are met; 1 for a removed weak point */
     bool overlaps;       /* a campaign with it exceeds a limit, but only when failures overlap */
     double doubt;        /* as in struct cs_advice */

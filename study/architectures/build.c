@@ -241,6 +241,7 @@ void cs_way_change(struct cs_arena *arena, struct cs_built_way *built, struct cs
     cs_design_save(built->source, changes, NULL, &text);
     load(arena, built, &text);
     CS_ASSERT(built->design != NULL);
+    built->way.servers = list_servers(arena, built->design);
 }
 
 /* The first warning of a kind that the original lacks; NULL. */

@@ -501,7 +501,7 @@ static void choose(const struct finding *f)
     int fewest = cs_score_of(f->goals, result->choice->standings).faults + 1;
     for (struct cs_found_way *it = f->ways->found; it < f->ways->found + f->ways->count; it++) {
         const struct cs_way *way = &it->built.way;
-        if (it->evaluation == NULL || way == result->choice ||
+        if (it->evaluation == NULL || way == result->choice || result->reason != CS_CHOICE_PRICE ||
             cs_count_standings(way->standings, f->goals->count, CS_TARGET_MET) == 0) {
             continue;
         }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "campaign/uncertainty.h"
+#include "study/architectures/outages.h"
 #include "study/architectures/ways.h"
 #include "study/assess/choice.h"
 #include "study/assess/premises.h"
@@ -356,6 +357,9 @@ const struct cs_assessment *cs_assess(struct cs_arena *arena,
     if (ends.after != ends.before &&
         !examine(search, ends.after, request->wants_weak_points, &it->after)) {
         return NULL;
+    }
+    if (!cs_goals_have(&search->evaluator->goals, CS_TEST_BACKUPS)) {
+        it->after.loss = cs_way_loss_of(arena, ends.after->evaluation->scenario);
     }
     for (size_t g = 0; g < it->n_goals && it->backup_premise == NULL; g++) {
         it->backup_premise = cs_backup_premise(&search->evaluator->goals, g,

@@ -17,11 +17,12 @@ struct cs_price {
 
 /* A change that the search can make. */
 struct cs_upgrade {
-    const char *id;             /* for --forbid and prices: "mirror", "switch:Public" */
-    const char *title;          /* "Add a second storage controller, with MPIO" */
-    const char *drawback;       /* a sentence; NULL: none is known */
-    const char *removes;        /* the cause, a noun phrase: "storage failure"; may be NULL */
-    const char *const *changes; /* PATH=VALUE, as --set takes them for the original design */
+    const char *id;               /* for --forbid and prices: "mirror", "switch:Public" */
+    const char *title;            /* "Add a second storage controller, with MPIO" */
+    const char *drawback;         /* sentences; NULL: none is known */
+    const char *lasting_drawback; /* without the review's warnings, which other upgrades may end */
+    const char *removes;          /* the cause, a noun phrase: "storage failure"; may be NULL */
+    const char *const *changes;   /* PATH=VALUE, as --set takes them for the original design */
     size_t n_changes;
     const char *needs; /* the id of an upgrade that makes it possible, and comes first; NULL */
     struct cs_price price;
@@ -75,7 +76,8 @@ struct cs_examined {
     size_t n_missed;                           /* single failures that miss a limit for outages */
     const struct cs_goal_standing *by_service; /* in the order of `service_goals` */
     const struct cs_review *review;
-    const char *method; /* that --method needs to repeat `sizing`; NULL: the default */
+    struct cs_data_at_risk loss; /* only of the recommended design, if no target limits it */
+    const char *method;          /* that --method needs to repeat `sizing`; NULL: the default */
 };
 
 /* The answer if all assumed failure rates, or those of one kind, are wrong by a factor. */

@@ -72,12 +72,14 @@ static bool add_remedy(const struct listing *listing, const struct cs_candidate 
         return false;
     }
     struct cs_advice advice = cs_advice_of(e->arena, e->scenario->design, it);
+    const char *lasting = advice.drawback;
     cs_advice_announce(e->arena, &review, &advice);
     bool corrects = is_correction(it);
     recipes->of[recipes->count] = *it;
     recipes->list[recipes->count++] = (struct cs_upgrade){.id = advice.id,
                                                           .title = advice.title,
                                                           .drawback = advice.drawback,
+                                                          .lasting_drawback = lasting,
                                                           .removes = advice.removes,
                                                           .changes = advice.changes,
                                                           .n_changes = advice.n_changes,

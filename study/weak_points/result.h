@@ -270,6 +270,8 @@ struct cs_data_at_risk {
     bool is_unknown;    /* the design doesn't say whether there are backups */
     const char *repair; /* of a network: writes are lost when it ends a split brain; else NULL */
     const struct cs_placement *placement; /* that the loss needs; NULL: as designed */
+    const char
+        *disaster; /* the failure of a rack, room or site that also takes the backups; NULL */
 };
 
 struct cs_weak_points {

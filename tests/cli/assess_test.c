@@ -118,10 +118,10 @@ Test(assess, each_step_has_a_figure_for_each_target_as_given)
            "jq --slurpfile a a --arg s $side '.services[] | select(.id == \"client/Log in\") | "
            ".downtimeYear_us.value - $a[0][$s].downtimes_us[0].value | fabs < 2'; done",
            0, "2\n0\ntrue\ntrue\n");
-    /* The hardware causes about 116 min of the recording's downtime, and no coincidence matters. */
+    /* Site power causes about 9.4 min of the recording's downtime, and no coincidence matters. */
     expect("jq '.before.downtimes_us[1].value as $all | .sensitivity[] | "
-           "select(.failure == \"computer hardware failure\" and .factor == 3) | "
-           "(.subjects[1].before_us - $all) / 2 / 6e7 | . > 105 and . < 127' a",
+           "select(.failure == \"site power failure\" and .factor == 3) | "
+           "(.subjects[1].before_us - $all) / 2 / 6e7 | . > 8.5 and . < 10.4' a",
            0, "true\n");
 }
 
@@ -138,7 +138,7 @@ Test(assess, progress_counts_and_each_type_of_failure_has_a_verdict)
         "Missed: until repair (exceeded once in 20 years on the worst server)\n");
     expect("jq -r '.summary | .headline, .steps[0].reason' a | grep -c -e 'With 1 change, it is "
            "met except "
-           "after a .*site failure' -e 'recording after a server failure: 1 min .* (before: until "
+           "after a .*site failure' -e 'recording after a server failure: 1 min .*Before: until "
            "repair'",
            0, "2\n");
 }

@@ -175,11 +175,10 @@ Test(brevity, an_assessment_says_one_move_of_two_witnesses_and_one_doubt)
     expect("cat s", 0, "Move the witness share and the mirror's witness from Room A to a third");
 }
 
-Test(brevity, an_architecture_that_meets_no_target_gets_no_table)
+Test(brevity, a_limit_for_outages_gets_no_range_of_yearly_downtime)
 {
     expect("@ init design d.json --template xprotect --nodes S --target 'Log in=1m' >o; @ assess "
-           "d.json --years 20 --width 900 | grep -c -e 'Targets met' -e 'Plausible downtime' -e "
-           "'may come closer: see compare'",
+           "d.json --years 20 --width 900 | grep -c -e 'Targets met' -e 'Plausible downtime'",
            0, "1\n");
 }
 

@@ -283,7 +283,8 @@ Test(first_reading, counts_of_other_targets_are_marked)
 Test(first_reading, an_assessment_qualifies_an_uncertain_result_below_its_headline)
 {
     expect(SERVER "@ assess d.json --years 100" WIDE " | sed -n 2p", 0,
-           "With other plausible failure rates, the changes meet the target in ");
+           "With the changes and other plausible failure rates, log-in meets its target (99.96 %) "
+           "in ");
 }
 
 Test(first_reading, an_assessment_without_targets_says_that_it_tried_one_architecture)
@@ -522,4 +523,36 @@ Test(first_reading, a_lost_workstation_shares_no_row_with_one_that_works)
            ">o; @ run d.json --fault 'FailDomain Site B' --runs 1" WIDE
            " | grep '^  Live and playback at OPS1'",
            0, "stops after 3 h");
+}
+
+Test(first_reading, backups_in_the_room_of_the_databases_are_named_without_a_target)
+{
+    expect(
+        INIT("--template xprotect --rooms 2 --no-mirror") "for room in A B; do for command in "
+                                                          "'weak-points --single-only' 'assess "
+                                                          "--years 10 --forbid mirror'; do @ "
+                                                          "$command d.json "
+                                                          "--set "
+                                                          "\"Computers[BACKUP1].FaultDomain=Room "
+                                                          "$room\"" WIDE
+                                                          " | grep -c 'together with "
+                                                          "their backups.*Room A). Keep backups in "
+                                                          "another place'; done; done | xargs",
+        0, "1 1 0 0\n");
+}
+
+#define RECOVERY_SITE INIT("--template sql --sql availability-group --recovery-site --nodes A,B,C")
+
+Test(first_reading, a_target_of_no_data_loss_still_gets_frequent_backups)
+{
+    expect(RECOVERY_SITE "@ assess d.json --years 10 --target 'SQL Server=data loss 0s'" WIDE, 1,
+           "Back up the databases every 1 min");
+}
+
+Test(first_reading, a_run_recommends_the_forced_failover_although_it_loses_data)
+{
+    expect(RECOVERY_SITE "@ run d.json --fault 'FailDomain Site A' --target 'SQL Server=site 1h, "
+                         "data loss 0s'" WIDE " | grep -o -e 'Recover with forced quorum' -e 'The "
+                         "target for data loss is then missed' -e 'meets all'",
+           0, "Recover with forced quorum\nThe target for data loss is then missed\n");
 }

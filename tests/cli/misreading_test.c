@@ -80,8 +80,8 @@ Test(misreading, misses_by_overlaps_are_counted_apart)
 Test(misreading, steps_count_the_targets_that_they_meet)
 {
     expect(INIT "--target 'Recording=server 5m' >o; @ assess d.json --years 100 --report r.md " FIND
-                "-e '| [01] of 1 |' -e 'then meets' -e '(before: until repair)' | LC_ALL=C sort -u",
-           "(before: until repair)\n| 0 of 1 |\n| 1 of 1 |\n");
+                "-e '| [01] of 1 |' -e 'then meets' -e 'Before: until repair' | LC_ALL=C sort -u",
+           "Before: until repair\n| 0 of 1 |\n| 1 of 1 |\n");
 }
 
 Test(misreading, one_of_two_control_rooms_is_not_the_worst_weak_point)
@@ -398,6 +398,6 @@ Test(misreading, a_report_does_not_lengthen_the_first_screen_of_a_campaign)
 Test(misreading, an_assessment_has_no_core_group_and_names_forcing_once)
 {
     expect("@ init design d.json --recovery-site --target 'site 1h' >o; @ assess d.json --years "
-           "200 --report r.md " FIND "-e 'Role Cluster Group' -e ForcingDelay",
-           "ForcingDelay\n");
+           "200 --report r.md " FIND "-e 'Role Cluster Group' -e 'and decides in'",
+           "and decides in\n");
 }

@@ -88,7 +88,7 @@ Test(one_answer, the_main_difference_has_the_direction_of_the_total)
            "--template failover-pair >o; "
            "@ compare a.json b.json --years 1000 --width 900 | grep -o -e ' saves' -e 'Main "
            "difference: [a-z]*'",
-           0, " saves\nMain difference: disk\n");
+           0, " saves\nMain difference: storage\n");
 }
 
 Test(one_answer, the_row_that_loses_footage_is_shown)
@@ -167,7 +167,7 @@ Test(one_answer, the_price_of_a_migration_buys_no_server)
            "'takes over the services.*'; "
            "@ assess d.json --price architecture=123 --list --width 300 | grep -c 'virtual-machine "
            ".* 3 purchases'",
-           0, "(not simulated; 1 purchase).\n1\n");
+           0, "(not simulated; purchases needed).\n1\n");
 }
 
 Test(one_answer, a_miss_that_needs_two_changes_points_to_assess)
@@ -176,7 +176,7 @@ Test(one_answer, a_miss_that_needs_two_changes_points_to_assess)
            "'server 2m' --target 'data loss 0s after a server failure' >o; "
            "jq '.SqlServer.AvailabilityGroups[0].Replicas[] += {AvailabilityMode: "
            "\"ASYNCHRONOUS_COMMIT\", FailoverMode: \"MANUAL\"}' d.json >e.json; "
-           "@ run e.json --fault 'PowerLoss N1' --width 900",
+           "@ run e.json --fault 'PowerLoss N1' --set 'Assessment.Forbid=[runbook]' --width 900",
            1, "(clustersim assess) also tries combinations");
     expect("@ assess e.json --years 20 --forbid node --width 900 | grep -o -e 'New warning' -e "
            "'Use a file share "

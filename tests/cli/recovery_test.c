@@ -87,7 +87,7 @@ Test(recovery, a_site_needs_a_domain_controller_of_its_own)
 Test(recovery, documents_have_what_the_recovery_rests_on)
 {
     expect(RECOVERY "@ assess d.json --years 100 --report r.md --test-plan p.md >o; "
-                    "grep -c 'in 10 min more (ForcingDelay). The failover loses 5 s' r.md",
+                    "grep -c 'in 10 min more. The failover loses 5 s' r.md",
            0, "1\n");
     expect("cat p.md", 0, "Whether AG1 can serve from N3");
 }

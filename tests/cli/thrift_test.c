@@ -131,3 +131,39 @@ Test(thrift, a_physical_draft_does_not_lose_for_lack_of_hosts)
     expect(INIT "--template failover-pair --target 'Log in=host 7m'", 0, "");
     expect("@ compare d.json --architectures --years 20" WIDE, 0, "Stay with a failover pair");
 }
+
+#define BOTH_NODES_IN_ROOM_A                                                                       \
+    "(echo Recorder,Room,Failover server; for n in 1 2 3; do echo A$n,Room A,FO-1; echo B$n,Room " \
+    "B,FO-1; "                                                                                     \
+    "done) >r.csv; " INIT                                                                          \
+    "--recorders r.csv --no-mirror --controllers 2 --target 'Log in=5m' >o; "
+
+Test(thrift, nothing_is_bought_that_a_cheaper_combination_beats)
+{
+    expect(BOTH_NODES_IN_ROOM_A
+           "@ assess d.json --years 20 --forbid architecture --target 'Log in=99.9%' --target "
+           "Recording=5m --price node=6000 "
+           "--price sql-licence=28000 --price standby=7000 --price mirror=18000 --price "
+           "witness=500 --report r.md --report r.json >o; jq -c "
+           "'.after.changes | [index(\"node-place\") != null, index(\"node\")]' r.json",
+           0, "[true,null]");
+    expect("echo stale: $(grep -c 'only array is in' r.md)", 0, "stale: 0");
+}
+
+Test(thrift, a_way_names_the_places_that_its_changes_give_the_servers)
+{
+    expect(BOTH_NODES_IN_ROOM_A
+           "@ compare d.json --architectures --years 20 --forbid node --forbid "
+           "witness --price mirror=9 --details" WIDE " >s; grep -A1 "
+           "'^ *Failover pair$' s",
+           0, "N1 in Room A, N2 in Room B");
+}
+
+Test(thrift, a_way_with_far_more_downtime_is_not_said_to_hang_on_a_price)
+{
+    expect(INIT "--template xprotect --nodes S --target 'Log in=99.9%, 1m'", 0, "");
+    expect("@ compare d.json --architectures --years 20 --price node=9000 --price "
+           "failover-licence=100 "
+           "--forbid shared-storage --forbid witness" WIDE,
+           0, "and this one comes closest.\n");
+}

@@ -1,4 +1,4 @@
-/* Finds the largest loss among the single failures of hardware. */
+/* Finds the largest loss among the single failures of hardware, and a disaster that takes all. */
 #include "study/evaluation/failures/data_at_risk.h"
 
 #include "models/sql/data_places.h"
@@ -38,6 +38,7 @@ struct cs_data_at_risk cs_data_at_risk(struct cs_arena *arena, const struct cs_w
     const struct cs_failure_losses losses = cs_failure_losses_of(search->arena, search->catalogue,
                                                                  &all);
     struct cs_data_at_risk worst = {0};
+    const char *disaster = NULL;
     for (size_t i = 0; i < losses.count; i++) {
         const struct cs_failure *it = losses.list[i].failure;
         /* Corruption is left out: it can destroy the data in every architecture. */
@@ -48,6 +49,10 @@ struct cs_data_at_risk cs_data_at_risk(struct cs_arena *arena, const struct cs_w
         bool is_unknown = cs_data_loss_after(search->scenario->design, &all, it->fault.steps,
                                              it->fault.n_steps)
                               .is_unknown;
+        if (disaster == NULL && it->after >= CS_AFTER_RACK && it->after <= CS_AFTER_SITE &&
+            losses.list[i].most == CS_TIME_MAX && !is_unknown) {
+            disaster = cs_arena_strdup(arena, it->title);
+        }
         if (counts && worst.fault == NULL && (losses.list[i].most > 0 || is_unknown)) {
             worst = (struct cs_data_at_risk){
                 .fault = cs_arena_strdup(arena, it->fault.name),
@@ -62,5 +67,6 @@ struct cs_data_at_risk cs_data_at_risk(struct cs_arena *arena, const struct cs_w
                                           it->after == CS_AFTER_NETWORK ? it->repair.name : NULL)};
         }
     }
+    worst.disaster = disaster;
     return worst;
 }

@@ -193,7 +193,7 @@ Test(subjects, a_whole_and_its_parts_are_one_uncertain_value)
     EXPECT(AS_ENTERED("Networks[Public].Switches=[S1,S2]", "NetworkFailure.Repair=31m"), "same");
     EXPECT("@ compare d.json --set 'Storage.Controllers=[A,B]' --with Storage.Controllers=null "
            "--years 100 --width 999",
-           "repair time after storage failures. If it is 3 h 13 min, B has 35 min more");
+           "repair time after storage failures. If it is 3 h 13 min, B has 34 min more");
     EXPECT("@ compare d.json --with Failures.StorageFailure.Every=30y --years 100 --width 999",
            "time between storage failures in A.");
 }
