@@ -166,7 +166,8 @@ function confirmChoice(sample, comparison, expect) {
     const chosen = ways.find((/** @type {Json} */ { id }) => id === choice);
     for (const way of /** @type {Json[]} */ (ways).filter(({ overBudget }) => !overBudget)) {
         const isCheaper = reason === 'price' && faults(way) === 0 && cost(way) < cost(chosen);
-        expect(faults(way) >= faults(chosen) && !isCheaper, `${way.id} beats the choice, ${choice}`, comparison);
+        const isBetter = faults(way) < faults(chosen) || isCheaper;
+        expect(!isBetter, `${way.id} beats the choice, ${choice}`, comparison);
     }
 }
 
@@ -174,8 +175,8 @@ function confirmChoice(sample, comparison, expect) {
 function choiceIsTheBest(sample, expect) {
     if (isXProtect(sample.options)) {
         confirmChoice(sample, compared(sample), expect);
-        confirmChoice(sample, sample.design.ask(
-            'compare', '--architectures', '--years', `${YEARS}`, '--budget', 'EUR 30000', '--jobs', '1'), expect);
+        const options = ['--architectures', '--years', `${YEARS}`, '--budget', 'EUR 30000', '--jobs', '1'];
+        confirmChoice(sample, sample.design.ask('compare', ...options), expect);
     }
 }
 

@@ -40,9 +40,9 @@ function namedByCheck({ design, flaw }, expect) {
     const screen = design.screen('check');
     const finding = findingOf(design, flaw);
     // A third node is a third vote, too, but worth it only at a lower price than the witness.
-    const [node, witness] = ['node', 'witness']
-        .map(id => Number(`${design.content().Costs?.[id]}`.replace('EUR', '')));
-    const words = flaw.name === 'no witness' && node < witness ? /Add\s+(another\s+node|a\s.*witness)/ : flaw.words;
+    const price = (/** @type {string} */ id) => Number(`${design.content().Costs?.[id]}`.replace('EUR', ''));
+    const takesNode = flaw.name === 'no witness' && price('node') < price('witness');
+    const words = takesNode ? /Add\s+(another\s+node|a\s.*witness)/ : flaw.words;
     expect(finding && words.test(screen.text), `${flaw.name} is not on the first screen`, screen);
     const above = check.findings.find((/** @type {Json} */ other) =>
         other.severity === 'advice' && other.number < finding?.number);
