@@ -56,7 +56,8 @@ static const char *say_choice(const struct cs_assessment_summary *summary)
         why = cs_doc_fixed(words, assessment->n_steps > 0 ? CS_T_ASSESS_ALL_THAT_HELP
                                                           : CS_T_ASSESS_NO_HELP);
     }
-    if (assessment->skips_architectures && assessment->after.combination->price.purchases > 0) {
+    if (assessment->skips_architectures && (assessment->after.combination->price.purchases > 0 ||
+                                            assessment->unlimited.combination != NULL)) {
         why = cs_join(words, why, " ", cs_doc_fixed(words, CS_T_WAYS_OTHER_UNTRIED));
     }
     if (assessment->architecture == NULL && assessment->n_architectures > 0) {

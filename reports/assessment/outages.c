@@ -214,6 +214,8 @@ static const char *say_gain(const struct cs_assessment_summary *summary, const s
                         (to->lasts || !differ((double)from->value, (double)to->value));
     const bool is_same_loss = goal->types == 0 && from->result == to->result &&
                               from->value == to->value && to->n_missed_by < from->n_missed_by;
+    by_count |= goal->types != 0 && !by_frequency && from->lasts && to->lasts &&
+                from->result == to->result && from->n_missed_by != to->n_missed_by;
     enum cs_fixed_text text = is_same_loss             ? CS_T_ASSESS_GAIN_FEWER
                               : goal->types == 0       ? CS_T_ASSESS_GAIN_OF
                               : by_count               ? CS_T_ASSESS_GAIN_COUNT

@@ -18,11 +18,19 @@ const char *cs_say_cost(struct cs_arena *arena, const struct cs_language *langua
         {"count", cs_say_whole(arena, (uint64_t)(amount != NULL ? unpriced : purchases))});
 }
 
+const char *cs_advice_cost(struct cs_arena *arena, const struct cs_language *language,
+                           const struct cs_advice *advice)
+{
+    return advice->kind == CS_ADVICE_NOT_SIMULATED && advice->price == NULL && advice->purchases > 0
+               ? language->texts[CS_T_ADVICE_NOT_PRICED]
+               : cs_say_cost(arena, language, advice->price, advice->purchases, 0);
+}
+
 const char *cs_advice_with_cost(struct cs_arena *arena, const struct cs_language *language,
                                 const char *title, const struct cs_advice *advice)
 {
     return CS_FILLED(arena, language, CS_T_WAYS_WITH, {"text", title},
-                     {"detail", cs_say_cost(arena, language, advice->price, advice->purchases, 0)});
+                     {"detail", cs_advice_cost(arena, language, advice)});
 }
 
 const char *cs_advice_drawbacks(struct cs_arena *arena, const struct cs_advice *advice)

@@ -12,6 +12,9 @@ struct cs_language;
  * The texts are the arena's. */
 const char *cs_say_cost(struct cs_arena *arena, const struct cs_language *language,
                         const char *amount, int purchases, int unpriced);
+/* The same for `advice`. Purchases are counted only for a change that was simulated. */
+const char *cs_advice_cost(struct cs_arena *arena, const struct cs_language *language,
+                           const struct cs_advice *advice);
 const char *cs_advice_with_cost(struct cs_arena *arena, const struct cs_language *language,
                                 const char *title, const struct cs_advice *advice);
 

@@ -115,8 +115,7 @@ static void say_advice(struct cs_document *document, const struct cs_summary *su
         return;
     }
     const struct cs_advice *measure = to_measure(advice);
-    const char *cost = cs_say_cost(document->arena, document->cover->language, advice->list->price,
-                                   advice->list->purchases, 0);
+    const char *cost = cs_advice_cost(document->arena, document->cover->language, advice->list);
     if (advice->list[0].saved > 0) {
         struct cs_advice best = advice->list[0];
         size_t missed = cs_targets_missed_here(summary->services.targets);
@@ -147,9 +146,6 @@ static void say_advice(struct cs_document *document, const struct cs_summary *su
                     FILLED(document, CS_T_PROCEDURE_FIRST, {"title", advice->list[0].title},
                            {"effect", advice->list[0].effect}));
     } else if (advice->list[0].kind == CS_ADVICE_NOT_SIMULATED) {
-        if (advice->list->price == NULL && advice->list->purchases > 0) { /* nothing counted them */
-            cost = cs_doc_fixed(document, CS_T_ADVICE_NOT_PRICED);
-        }
         cs_doc_text(document, CS_INK_PLAIN,
                     FILLED(document,
                            advice->list[0].is_assessed ? CS_T_ADVICE_FIRST_ASSESSED

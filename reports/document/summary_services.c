@@ -350,7 +350,8 @@ const char *cs_summary_figure(const struct cs_report *report, const struct cs_su
     }
     const char *text = cs_row_is_loss(row) ? cs_loss_figure(report, row->harm)
                                            : cs_doc_downtime(report, row->served);
-    return row->differs ? FILLED(report, CS_T_UP_TO, {"span", text}) : text;
+    const bool is_length = text[0] >= '0' && text[0] <= '9'; /* and not "stops after 4 h" */
+    return row->differs && is_length ? FILLED(report, CS_T_UP_TO, {"span", text}) : text;
 }
 
 bool cs_has_further_outages(const struct cs_served *served)

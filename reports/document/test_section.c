@@ -149,14 +149,21 @@ static bool is_repetition(const struct cs_judgement *judgement, size_t rule)
     return false;
 }
 
+/* The table of targets has a row for outages, and for what recording servers did not store. */
+static bool has_row(const struct cs_record *expect)
+{
+    return expect != NULL &&
+           (strcmp(expect->what, "target-outage") == 0 ||
+            (strcmp(expect->what, "target-data-loss") == 0 && expect->to != NULL));
+}
+
 void cs_doc_add_failures(struct cs_document *document)
 {
     const struct cs_judgement *judgement = document->report->judgement;
     for (size_t i = 0; i < judgement->expectation_count; i++) {
         const struct cs_expect_verdict *verdict = &judgement->expectations[i];
-        bool has_row = verdict->expect != NULL && /* in the table of targets */
-                       strcmp(verdict->expect->what, "target-outage") == 0;
-        if (verdict->verdict == CS_VERDICT_FAIL && verdict->sentence != NULL && !has_row) {
+        if (verdict->verdict == CS_VERDICT_FAIL && verdict->sentence != NULL &&
+            !has_row(verdict->expect)) {
             const char *sentence = cs_doc_without_types(document, verdict->sentence);
             cs_doc_add(document, cs_doc_sentence(document, sentence), CS_INK_BAD, verdict->seq);
         }

@@ -155,10 +155,8 @@ void cs_weak_add_changes(const struct cs_weak_layout *layout)
         cs_doc_add(document,
                    document->is_screen ? say_briefly(&summary->words, change) : change->what,
                    CS_INK_PLAIN, 0);
-        cs_doc_add(
-            document,
-            cs_say_cost(document->arena, summary->words.language, it->price, it->purchases, 0),
-            CS_INK_PLAIN, 0);
+        cs_doc_add(document, cs_advice_cost(document->arena, summary->words.language, it),
+                   CS_INK_PLAIN, 0);
         if (!document->is_screen) {
             cs_doc_add(document,
                        cs_arena_printf(document->arena, "%s. %s", it->effect,

@@ -163,8 +163,10 @@ void cs_ways_choose(struct cs_arena *arena, const struct cs_contender *contender
     const struct rank *leader = &it.ranks[it.leader];
     result->n_equals = 0;
     result->has_all_prices = true;
-    result->wins_as_documented = false;
+    result->wins_as_documented = result->wins_by_types = false;
     for (const struct rank *own = it.ranks; own < it.ranks + count; own++) {
+        result->wins_by_types |= own->score.faults == leader->score.faults &&
+                                 own->types > leader->types && own->downtime < leader->downtime;
         if (compare_targets(own, leader) == 0) {
             result->n_equals++;
             result->wins_as_documented |= leader->score.is_settled &&

@@ -97,8 +97,9 @@ struct cs_architectures {
     const struct cs_way *choice;
     const struct cs_way *unpriced; /* an equal that may be cheaper once it has its prices; NULL */
     enum cs_choice_reason reason;
-    size_t n_equals;         /* ways that meet as many targets, with the choice */
-    bool has_all_prices;     /* of those, as far as they could change the choice */
+    size_t n_equals;     /* ways that meet as many targets, with the choice */
+    bool has_all_prices; /* of those, as far as they could change the choice */
+    bool wins_by_types; /* against a way that misses as many targets, after more types of failure */
     bool wins_as_documented; /* against a way that costs the same, and has less downtime */
     const struct cs_sizing_guess *measure; /* tells most about the choice; NULL: that is sure */
     const char *folder;   /* that has the designs, each as <id>.json; NULL: they aren't saved */

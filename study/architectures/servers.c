@@ -58,6 +58,18 @@ static void give_hosts(struct cs_sketch *sketch)
     }
 }
 
+/* The way's figures hold only without the datastore that the servers are on now. */
+static void note_own_disks(struct cs_sketch *sketch, bool keeps_hosts)
+{
+    const struct cs_design *design = sketch->edit->from;
+    const bool leaves = keeps_hosts ? !has_other_guests(design)
+                                    : !sketch->keeps_cluster || sketch->way == CS_WAY_GROUP;
+    if (leaves && design->infrastructure.hypervisor.shared_datastore &&
+        sketch->edit->slots[0].host != NULL) {
+        cs_sketch_note(sketch, CS_T_WAYS_OWN_DISKS, "");
+    }
+}
+
 void cs_sketch_place_servers(struct cs_sketch *sketch)
 {
     struct cs_edit *edit = sketch->edit;
@@ -83,7 +95,9 @@ void cs_sketch_place_servers(struct cs_sketch *sketch)
     const bool is_restarted = sketch->way == CS_WAY_SINGLE &&
                               edit->from->infrastructure.hypervisor.restarts &&
                               has_other_guests(edit->from);
-    if (limits_host_failures(edit->from) && !is_restarted) {
+    const bool keeps_hosts = limits_host_failures(edit->from) && !is_restarted;
+    note_own_disks(sketch, keeps_hosts);
+    if (keeps_hosts) {
         give_hosts(sketch); /* without them the target would not be tested */
     } else if (!stay_virtual) {
         slots[0].host = slots[1].host = NULL;

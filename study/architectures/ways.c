@@ -648,6 +648,9 @@ bool cs_architecture_find(struct cs_search *own, const struct cs_confirmed *answ
         if (f.ways->found[i].built.way.type->way == CS_WAY_CLUSTER) {
             drop_not_tried(f.arena, assessment);
         }
+        /* More money buys changes that are shown, so it must not hide another way. */
+        assessment->skips_architectures |= f.ways->found[i].built.way.is_over_budget &&
+                                           own->unlimited != NULL;
     }
     const struct cs_found_way *other = worth_naming(&f);
     assessment->architecture = other == NULL ? NULL : describe(&f, other);

@@ -167,7 +167,7 @@ struct cs_assessment {
     /* study/architectures/result.h; NULL: the present one is the choice. */
     const struct cs_other_architecture *architecture;
     size_t n_architectures; /* others that were simulated for a target that the steps leave open */
-    bool skips_architectures; /* it has others, but no target to choose by */
+    bool skips_architectures; /* it has others, but no target to choose by or no budget for them */
 };
 
 /* All that were given, tested or not. */

@@ -146,7 +146,7 @@ Test(architectures, a_budget_also_pays_for_the_parts_of_a_plan)
     expect(
         "@ init design d.json --template failover-pair --target Recording=99.99% >o; " PRICED_PAIR
         "--budget 100 --width 900",
-        0, "9,700 (over budget)");
+        0, "9,700 (over budget before any change)");
     expect(PRICED_PAIR "--budget 12000 " TIMES ".cents <= 1200000] | all'", 0, "true");
     expect(PRICED_PAIR "--budget 100 --set Assessment.Owned=true " TIMES ".overBudget] | any'", 0,
            "false");
@@ -158,7 +158,7 @@ Test(architectures, a_budget_also_pays_for_the_parts_of_a_plan)
 Test(architectures, a_budget_rules_out_a_way_and_a_missing_price_does_not_hide_one)
 {
     expect(SERVER COMPARE MONITORED TWO_WAYS "--budget 14000 --width 200", 0,
-           "15,000 (over budget)");
+           "15,000 (over budget before any change)");
     expect(COMPARE TWO_WAYS "--target 'Log in=99.975%' --budget 15000 --width 900", 0,
            "That leaves 15,000 for its parts without a price: node, failover-licence.");
     expect(COMPARE TWO_WAYS "--target 'Log in=99.975%' --budget 0", 0, "Stay with one server");
@@ -402,4 +402,29 @@ Test(architectures, equals_contend_with_the_same_free_settings)
                           "controller=500 --json | "
                           "jq -c '.architectures | [.choice, .chance > 0.95]'",
            0, "[\"failover-pair\",true]");
+}
+
+#define OWN_DISKS                                                                                  \
+    "--width 900 | grep -c 'Availability group: The servers must leave the shared data'"
+
+Test(architectures, a_way_that_leaves_the_shared_datastore_says_so)
+{
+    expect("@ init design d.json --template xprotect --hosts 2 --hypervisor-ha --storage iscsi "
+           "--target 'Log in=5m' >o; " COMPARE OWN_DISKS,
+           0, "1\n");
+    expect("rm d.json; " CLUSTER COMPARE "--target 'Log in=5m' " OWN_DISKS, 1, "0\n");
+}
+
+Test(architectures, a_choice_with_more_downtime_names_its_reason)
+{
+    expect("@ init design d.json --template xprotect --sites 2 --routes 2 --control-room A,B "
+           "--target 'Log in=2m' >o; " COMPARE "--width 900",
+           0, "This one misses after the fewest types of failure.");
+}
+
+Test(architectures, assess_points_to_those_that_exceed_the_budget)
+{
+    expect(SERVER ASSESS "--target 'Log in=4h' --budget 8000 --price architecture=50000 --price "
+                         "node=9000 --price hypervisor-ha=7000 --width 900",
+           1, "Other architectures may do more for the money");
 }

@@ -290,7 +290,7 @@ Test(first_reading, an_assessment_qualifies_an_uncertain_result_below_its_headli
 Test(first_reading, an_assessment_without_targets_says_that_it_tried_one_architecture)
 {
     expect(INIT("--template xprotect") "@ assess d.json --years 20" WIDE, 0,
-           "Other architectures may cost less");
+           "Other architectures may do more for the money");
 }
 
 Test(first_reading, no_server_is_named_for_the_users_of_a_split_brain)

@@ -167,7 +167,7 @@ Test(one_answer, the_price_of_a_migration_buys_no_server)
            "'takes over the services.*'; "
            "@ assess d.json --price architecture=123 --list --width 300 | grep -c 'virtual-machine "
            ".* 3 purchases'",
-           0, "(not simulated; purchases needed).\n1\n");
+           0, "(not simulated; not priced).\n1\n");
 }
 
 Test(one_answer, a_miss_that_needs_two_changes_points_to_assess)

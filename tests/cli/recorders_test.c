@@ -79,7 +79,8 @@ Test(recorders, results_name_the_worst_server_and_what_they_assume_of_cameras)
         " --target Recording=99.9% >o 2>&1; cp d.json e.json; "
         "@ compare d.json e.json --years 100 --width 200",
         0, "Recording (worst of 3)");
-    expect("@ run d.json --fault 'PowerLoss South' --runs 1 --width 200", 0, ", then all cameras");
+    expect("@ run d.json --fault 'PowerLoss South' --runs 1 --width 200", 0,
+           ", then no video at all");
     expect("@ faults d.json --width 900", 0, "the cameras' network (assumed to be separate");
     expect("@ faults d.json --set XProtect.CameraNetwork=Public >o && grep -c 'assumed to be "
            "separate' o",

@@ -164,13 +164,16 @@ Test(targets, tell_which_data_is_lost)
     expect("@ run " CS_SOURCE_DIR
            "/scenarios/xprotect/xp-recorder-lost.json --runs 1 --width 200 --target "
            "'Recording=data loss 1m'",
-           1, "of footage (target: 1 min)", "");
+           1, "Recording on REC1, data loss   1 min  21 min 40 s  Missed by 20 min 40 s", "");
     expect("@ run " LOSS " --runs 1 --details --target 'Recording=data loss 0s'", 0,
            "Recording on both servers, data loss     0 s         0 s  Met", "");
     expect("@ run " CS_SOURCE_DIR
            "/scenarios/xprotect/xp-recorder-lost.json --runs 1 --width 200 --target "
            "'Recording=data loss 0s'",
-           1, "of footage (target: 0 s)", "");
+           1, "Recording on REC1, data loss     0 s  21 min 40 s  Missed", "");
+    expect("@ run " CS_SOURCE_DIR "/scenarios/xprotect/xp-recorder-lost.json --runs 1 --target "
+           "'Recording=data loss 1m' | grep -c 'Target missed'",
+           1, "0\n", ""); /* the table says it */
     expect("@ run " LOSS " --target 'Live and playback=data loss 1m'", 2, "", "stores no data");
 }
 

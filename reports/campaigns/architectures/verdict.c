@@ -66,8 +66,9 @@ static enum cs_fixed_text ground_of(const struct cs_architectures *all)
     }
     return cs_count_standings(all->choice->standings, all->n_goals, CS_TARGET_MISSED) == 0
                ? CS_T_WAYS_UNDECIDED
-           : is_tie ? CS_T_WAYS_ABOUT_CLOSEST
-                    : CS_T_WAYS_CLOSEST;
+           : all->wins_by_types ? CS_T_WAYS_FEWEST_TYPES
+           : is_tie             ? CS_T_WAYS_ABOUT_CLOSEST
+                                : CS_T_WAYS_CLOSEST;
 }
 
 /* The ids of the way's purchases without a price, each once. */
