@@ -299,6 +299,18 @@ static const char *row_name(const struct cs_report *report,
                : FILLED(report, replaced ? CS_T_POOL_ROW : CS_T_POOL_ROW_BACK, {"name", name});
 }
 
+/* Whether a minor service's outage is too long to be listed with the next ones, under one figure.
+ */
+static bool stands_out(const struct cs_summary_services *services, size_t place)
+{
+    const struct cs_served *own = services->rows[place].served;
+    bool is_longest = own != NULL && place + 1 < services->n_rows && !cs_doc_is_still_out(own);
+    for (size_t i = place + 1; is_longest && i < services->n_rows; i++) {
+        is_longest = own->total / 2 > services->rows[i].served->total;
+    }
+    return is_longest;
+}
+
 static void list_rows(const struct cs_report *report, struct cs_summary_services *services)
 {
     struct cs_arena *arena = report->story->arena;
@@ -333,7 +345,8 @@ static void list_rows(const struct cs_report *report, struct cs_summary_services
         row->name = service == NULL ? (target == NULL ? "" : target->name)
                                     : cs_arena_printf(arena, "%s%s", service, what);
         row->service = cs_target_is_untested(target) ? NULL : service;
-        services->n_main += i < MOST_ROWS && (i < FEW_ROWS || i < essential);
+        services->n_main += i < MOST_ROWS && (i < FEW_ROWS || i < essential ||
+                                              (i == essential && stands_out(services, i)));
     }
 }
 
