@@ -133,6 +133,10 @@ struct cs_quote cs_quote_of(const struct cs_design *design, const struct cs_chan
             return quote;
         }
     }
+    if (quote.own == NULL && candidate->remedy == CS_R_VIRTUAL_MACHINE && design->wishes.is_owned) {
+        const char *migration = cs_remedies[CS_R_ARCHITECTURE].id;
+        sum.cents += cents_of(cost_by_id(design, given, count, migration), &part);
+    }
     return sum;
 }
 

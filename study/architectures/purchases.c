@@ -223,6 +223,15 @@ void cs_way_quote(struct cs_arena *arena, struct cs_built_way *built, const stru
                          !(is_owned && way->is_present);
     way->price = cs_upgrades_price(arena, &quoted,
                                    has_own_price ? cs_only(count) : cs_only(way->n_purchases) - 1);
+    if (has_own_price) { /* it replaces those of the parts */
+        struct cs_upgrade *parts = CS_COPY_ARRAY(arena, quoted.list, count + 1);
+        for (size_t i = 0; i < count; i++) {
+            parts[i].price = (struct cs_price){.purchases = parts[i].price.purchases};
+        }
+        parts[count].title = cs_advice_language()->texts[CS_T_BUY_WHOLE];
+        way->purchases = parts;
+        way->n_purchases = count + 1;
+    }
 }
 
 static bool is_physical_recorder(const struct cs_design *design, const struct cs_component *it)

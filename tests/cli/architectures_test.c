@@ -428,3 +428,32 @@ Test(architectures, assess_points_to_those_that_exceed_the_budget)
                          "node=9000 --price hypervisor-ha=7000 --width 900",
            1, "Other architectures may do more for the money");
 }
+
+#define OWNED_PAIR                                                                                 \
+    COMPARE "--set Assessment.Owned=true --target 'Log in=99.96%' --budget 15000 --forbid "        \
+            "witness --forbid shared-storage --price node=7000 --price failover-licence=3000 "     \
+            "--width 900 "
+
+Test(architectures, the_price_that_is_asked_for_adds_to_those_of_the_parts)
+{
+    expect(SERVER OWNED_PAIR, 0, "That leaves 5,000 for its parts without a price: architecture.");
+    expect(OWNED_PAIR "--price architecture:failover-pair=4000", 0,
+           "Server, failover licence, at one price for the whole architecture (4,000)\n");
+}
+
+Test(architectures, a_choice_that_leaves_recording_unprotected_says_so_in_its_reason)
+{
+    expect("@ init design d.json --template xprotect --nodes S --recording-servers 2 --target 'Log "
+           "in=99.9%' --target 'Recording=server 5m' >o; " COMPARE
+           "--forbid standby --forbid hot-standby --width 900",
+           0, "1 of the 2 targets (only recording falls short)");
+}
+
+Test(architectures, a_virtual_machine_for_an_owned_server_costs_the_migration_too)
+{
+    expect(SERVER ASSESS "--set Assessment.Owned=true --target 'Log in=server 30m' --forbid "
+                         "architecture:failover-pair --forbid witness --price node=1000 --price "
+                         "shared-storage=200 --price hypervisor-ha=30 --price architecture=4 "
+                         "--width 900 | grep -o 'with high availability  .*1,23.$'",
+           0, "1,234\n");
+}

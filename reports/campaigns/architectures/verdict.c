@@ -79,8 +79,11 @@ static const char *say_unpriced(const struct cs_document *words, const struct cs
         const struct cs_upgrade *it = i < way->n_purchases
                                           ? &way->purchases[i]
                                           : &way->improvements[i - way->n_purchases];
-        if (it->price.unpriced > 0 && (list == NULL || strstr(list, it->id) == NULL)) {
-            list = cs_join(words, list, ", ", it->id);
+        /* With the way's id, the price would not be that of the migration. */
+        static const char migration[] = "architecture";
+        const char *id = strncmp(it->id, migration, strlen(migration)) == 0 ? migration : it->id;
+        if (it->price.unpriced > 0 && (list == NULL || strstr(list, id) == NULL)) {
+            list = cs_join(words, list, ", ", id);
         }
     }
     return list;
@@ -139,12 +142,17 @@ const char *cs_say_way_reason(const struct cs_document *words, const struct cs_a
     size_t met = all->reason == CS_CHOICE_PRICE
                      ? cs_count_standings(choice->standings, all->n_goals, CS_TARGET_MET)
                      : all->n_goals;
+    const char *targets = cs_say_so_many_targets(words, met, all->n_goals);
+    if (all->reason == CS_CHOICE_PRICE &&
+        cs_count_standings(choice->standings, all->n_goals, CS_TARGET_MISSED) > 0) {
+        targets = CS_SAID(words, CS_T_WAYS_BUT_RECORDING, {"targets", targets});
+    }
     const char *budget = all->budget == NULL ? "" : all->budget->text;
     const char *text = CS_SAID(
         words, ground_of(all), {"count", cs_doc_number(words, all->n_equals)}, {"budget", budget},
         {"within",
          all->budget == NULL ? "" : CS_SAID(words, CS_T_WAYS_IN_BUDGET, {"budget", budget})},
-        {"targets", cs_say_so_many_targets(words, met, all->n_goals)});
+        {"targets", targets});
     text = cs_join(words, text, " ",
                    all->wins_as_documented ? cs_doc_fixed(words, CS_T_WAYS_AS_DOCUMENTED) : NULL);
     return cs_join(words, text, " ", say_prices_to_get(words, all));
