@@ -135,14 +135,17 @@ static const char *single_server(const struct cs_story *story)
             return NULL;
         }
     }
+    const char *with_sql = NULL;
     for (const struct cs_record *on = NULL;
          (on = cs_next_link(story, on, NULL, "on", NULL)) != NULL;) {
-        if (cs_is_component(story, on->subject, "Management Server") &&
-            cs_is_part(on->object, CS_PT_COMPUTER)) {
-            return cs_story_name(on->object);
+        const char *computer = cs_is_part(on->object, CS_PT_COMPUTER) ? cs_story_name(on->object)
+                                                                      : NULL;
+        if (cs_is_component(story, on->subject, "Management Server")) {
+            return computer;
         }
+        with_sql = cs_is_part(on->subject, CS_PT_INSTANCE) ? computer : with_sql;
     }
-    return NULL;
+    return with_sql;
 }
 
 static void find_pair(struct cs_story *story)

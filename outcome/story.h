@@ -41,7 +41,7 @@ struct cs_story {
     const struct cs_record *begin, *end; /* first and last record */
     cs_time horizon;                     /* when the run ended */
     const char *cluster;                 /* "cluster/…" */
-    /* The name of the computer that runs XProtect alone; NULL: there is a cluster or a pair. */
+    /* The computer that runs XProtect alone, or else SQL Server; NULL: a cluster or pair does. */
     const char *single_server;
     const char *pair;             /* "pair/…" of Management Server Failover; NULL: none */
     const char *pair_nodes[2];    /* with a pair: "pair-node/…", the primary first */

@@ -68,10 +68,19 @@ static const char *say_choice(const struct cs_assessment_summary *summary)
                    assessment->is_cut_short ? cs_doc_fixed(words, CS_T_ASSESS_CUT_SHORT) : NULL);
 }
 
-/* A sentence for each reason, with the first of its remedies. */
-static const char *say_not_tried(const struct cs_document *words, const struct cs_not_tried *list,
-                                 size_t count)
+const char *cs_say_why_not(const struct cs_document *words, const char *reason, bool with_hint)
 {
+    const char *hint = strstr(reason, " (");
+    return with_hint || hint == NULL || strstr(hint, "--") == NULL
+               ? reason
+               : cs_arena_text(words->arena, reason, (size_t)(hint - reason));
+}
+
+const char *cs_say_not_tried(const struct cs_assessment_summary *summary, bool with_hints)
+{
+    const struct cs_document *words = summary->words;
+    const struct cs_not_tried *list = summary->untried;
+    const size_t count = summary->assessment->verdict == CS_ASSESS_MET ? 0 : summary->n_untried;
     const struct cs_weak_words weak = {words->arena, words->cover->language};
     const char **titles = CS_NEW_ARRAY(words->arena, const char *, count + 1);
     const char *text = NULL;
@@ -87,7 +96,8 @@ static const char *say_not_tried(const struct cs_document *words, const struct c
         if (is_first) {
             text = cs_join(
                 words, text, " ",
-                CS_SAID(words, CS_T_ASSESS_NOT_TRIED, {"reason", list[i].reason},
+                CS_SAID(words, CS_T_ASSESS_NOT_TRIED,
+                        {"reason", cs_say_why_not(words, list[i].reason, with_hints)},
                         {"names", cs_weak_join(&weak, titles, alike, MOST_NOT_TRIED, "; ")}));
         }
     }
@@ -116,9 +126,6 @@ static void select_others(struct cs_assessment_summary *summary)
     summary->excluded = say_names(words, CS_T_ASSESS_EXCLUDED, forbidden, n_forbidden);
     summary->untried = untried;
     summary->n_untried = n_untried;
-    if (assessment->verdict != CS_ASSESS_MET) {
-        summary->not_tried = say_not_tried(words, untried, n_untried);
-    }
 }
 
 /* ---- Alternatives and the budget ---- */

@@ -218,7 +218,7 @@ static void put_summary(struct cs_text *out, const struct cs_assessment_summary 
     cs_json_text(out, "excluded", summary->excluded);
     cs_json_text(out, "basis", summary->basis);
     put_subject_rows(out, summary);
-    cs_json_text(out, "notTried", summary->not_tried);
+    cs_json_text(out, "notTried", cs_say_not_tried(summary, true));
     cs_json_text(out, "budget", summary->budget);
     cs_json_text(out, "operators", summary->operators);
     cs_text_puts(out, "}");

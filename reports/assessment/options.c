@@ -141,16 +141,6 @@ static void add_table(const struct cs_assessment_layout *layout)
     }
 }
 
-/* A reason may end with a hint in parentheses for who runs the program, which no customer needs. */
-static const char *say_reason(const struct cs_assessment_layout *layout, const char *reason)
-{
-    const char *hint = strstr(reason, " (");
-    bool has_hint = hint != NULL && strstr(hint, "--") != NULL;
-    return has_hint && !layout->is_terminal
-               ? cs_arena_text(layout->document->arena, reason, (size_t)(hint - reason))
-               : reason;
-}
-
 /* A list for each reason. */
 static void add_untried(const struct cs_assessment_layout *layout)
 {
@@ -170,10 +160,10 @@ static void add_untried(const struct cs_assessment_layout *layout)
         if (!is_first) {
             continue;
         }
-        cs_doc_text(document, CS_INK_PLAIN,
-                    CS_SAID(document, CS_T_ASSESS_UNTRIED,
-                            {"count", cs_doc_number(document, alike)},
-                            {"reason", say_reason(layout, list[i].reason)}));
+        cs_doc_text(
+            document, CS_INK_PLAIN,
+            CS_SAID(document, CS_T_ASSESS_UNTRIED, {"count", cs_doc_number(document, alike)},
+                    {"reason", cs_say_why_not(document, list[i].reason, layout->is_terminal)}));
         cs_doc_list(document);
         for (size_t k = 0; k < alike; k++) {
             cs_tell_cell(document, titles[k]);

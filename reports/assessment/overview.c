@@ -117,7 +117,8 @@ void cs_assessment_add_overview(const struct cs_assessment_layout *layout)
                                  summary->choice,
                                  layout->is_terminal ? summary->assessment->unused_prices : NULL,
                                  summary->excluded,
-                                 needs_causes ? summary->not_tried : NULL,
+                                 needs_causes ? cs_say_not_tried(summary, layout->is_terminal)
+                                              : NULL,
                                  summary->basis};
     const char *text = NULL;
     for (size_t i = 0; i < CS_LEN(notes); i++) {

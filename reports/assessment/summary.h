@@ -84,8 +84,7 @@ struct cs_assessment_summary {
     size_t n_alternatives;
     const char *choice;                 /* why these steps; may be NULL */
     const char *excluded;               /* the changes that the user has forbidden; may be NULL */
-    const char *not_tried;              /* other remedies that took no part; may be NULL */
-    const struct cs_not_tried *untried; /* all of those */
+    const struct cs_not_tried *untried; /* other remedies that took no part */
     size_t n_untried;
     const char *budget; /* whether it limits the answer; may be NULL */
     size_t focus; /* the subject that is nearest to its limit with the changes, or beyond it */
@@ -205,6 +204,12 @@ void cs_select_choice(struct cs_assessment_summary *summary);   /* choice.c */
 void cs_select_cautions(struct cs_assessment_summary *summary); /* cautions.c */
 void cs_select_verdict(struct cs_assessment_summary *summary);  /* verdict.c */
 void cs_select_doubts(struct cs_assessment_summary *summary);
+
+/* A reason may end with a hint in parentheses for who runs the program, which no customer needs. */
+const char *cs_say_why_not(const struct cs_document *words, const char *reason, bool with_hint);
+
+/* A sentence for each reason of the untried remedies; NULL if the targets are met without them. */
+const char *cs_say_not_tried(const struct cs_assessment_summary *summary, bool with_hints);
 
 /* For the picture: each subject without and with the steps. */
 const struct cs_range_row *cs_assessment_range_rows(const struct cs_assessment_summary *summary,

@@ -9,6 +9,15 @@ static bool has_better_architecture(const struct cs_assessment *assessment)
            assessment->architecture->reason == CS_OTHER_MEETS_MORE;
 }
 
+/* What keeps a target out of reach, if the budget doesn't. */
+static enum cs_fixed_text limit_of(const struct cs_assessment *assessment)
+{
+    return assessment->unlimited.combination != NULL ? CS_T_ASSESS_OUT_OF_PRICED
+           : assessment->n_not_tried > 0 && !has_better_architecture(assessment)
+               ? CS_T_ASSESS_OUT_OF_TRIED
+               : CS_T_ASSESS_OUT_OF_REACH;
+}
+
 /* A fixed text with all that a verdict may say. */
 static const char *say(const struct cs_assessment_summary *summary, enum cs_fixed_text text,
                        const struct cs_goal_row *row, size_t count)
@@ -19,9 +28,7 @@ static const char *say(const struct cs_assessment_summary *summary, enum cs_fixe
     const char *beyond = cs_is_short_of_money(assessment)
                              ? CS_SAID(words, CS_T_ASSESS_OUT_OF_BUDGET,
                                        {"budget", cs_say_amount(words, assessment->budget)})
-                             : cs_doc_fixed(words, assessment->unlimited.combination != NULL
-                                                       ? CS_T_ASSESS_OUT_OF_PRICED
-                                                       : CS_T_ASSESS_OUT_OF_REACH);
+                             : cs_doc_fixed(words, limit_of(assessment));
     if (has_better_architecture(assessment)) {
         beyond = CS_SAID(words, CS_T_WAYS_OUT_OF_REACH, {"text", beyond});
     }

@@ -10,6 +10,7 @@
 #include "study/assess/choice.h"
 #include "study/assess/premises.h"
 #include "study/assess/progress.h"
+#include "study/assess/recipes.h"
 #include "study/assess/stages.h"
 #include "study/evaluation/chances.h"
 #include "study/evaluation/failures/table.h"
@@ -366,6 +367,7 @@ const struct cs_assessment *cs_assess(struct cs_arena *arena,
                                                ends.after->evaluation->scenario->design,
                                                &ends.after->combination->standings[g]);
     }
+    cs_add_rarer_failures(arena, it);
     begin_stage(request, STAGE_DOUBTS);
     cs_premises_try(search, ends.after->set, it);
     add_doubts(arena, it);

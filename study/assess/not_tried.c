@@ -1,6 +1,7 @@
 /* The remedies that other commands name for a design, and that the search lacks. */
 #include <string.h>
 
+#include "models/sql/hosting.h"
 #include "study/assess/recipes.h"
 
 struct lacking {
@@ -50,6 +51,65 @@ void cs_list_not_tried(const struct cs_evidence *e, struct cs_upgrades *upgrades
                                                       : CS_T_ADVICE_NEEDS_CHANGES,
                            &words));
     }
+    const struct cs_design *design = e->scenario->design;
+    const int computer = cs_sql_computer(design);
+    if (design->lacks_cluster && computer != CS_NONE &&
+        cs_first_component(design, CS_C_MANAGEMENT_SERVER) == CS_NONE) {
+        const struct cs_advice_words words = {.name = design->computers[computer].name,
+                                              .value = "clustersim init design --template sql"};
+        add(&lacking, CS_R_SQL_CLUSTER, cs_advice_text(e->arena, CS_T_ADVICE_SQL_CLUSTER, &words),
+            cs_advice_text(e->arena, CS_T_ADVICE_NEEDS_DESIGN, &words));
+    }
     upgrades->not_tried = lacking.list;
     upgrades->n_not_tried = lacking.count;
+}
+
+/* Whether a missed availability would be met without the failures of this type. */
+static bool keeps_target_missed(const struct cs_assessment *it, const char *failure)
+{
+    for (size_t g = 0; g < it->n_goals; g++) {
+        const struct cs_goal *goal = &it->goals[g];
+        if (goal->kind != CS_GOAL_AVAILABILITY ||
+            it->after.combination->standings[g].result != CS_TARGET_MISSED) {
+            continue;
+        }
+        const struct cs_sizing_service *service = cs_sizing_most_down(
+            it->after.sizing, it->subjects[goal->subject].id);
+        int64_t others = 0;
+        for (size_t i = 0; i < service->n_causes; i++) {
+            const struct cs_sizing_cause *cause = &service->causes[i];
+            others += strncmp(cause->name, failure, strlen(failure)) == 0 ? 0 : cause->downtime_us;
+        }
+        if (others <= goal->allowed) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void cs_add_rarer_failures(struct cs_arena *arena, struct cs_assessment *it)
+{
+    static const struct {
+        const char *failure;
+        enum cs_remedy_id remedy;
+        enum cs_fixed_text title;
+    } remedies[] = {{"SitePower", CS_R_POWER, CS_T_ADVICE_POWER},
+                    {"RoomFailure", CS_R_POWER, CS_T_ADVICE_POWER},
+                    {"BadUpdate", CS_R_TEST_START, CS_T_ADVICE_TEST_UPDATE}};
+    for (size_t i = 0; i < CS_LEN(remedies); i++) {
+        if (!keeps_target_missed(it, remedies[i].failure)) {
+            continue;
+        }
+        const struct cs_advice_words words = {.name = "the software", .value = remedies[i].failure};
+        struct cs_not_tried *list = CS_NEW_ARRAY(arena, struct cs_not_tried, it->n_not_tried + 1);
+        list[0] = (struct cs_not_tried){cs_remedies[remedies[i].remedy].id,
+                                        cs_advice_text(arena, remedies[i].title, &words),
+                                        cs_advice_text(arena, CS_T_ADVICE_NEEDS_RATE, &words)};
+        for (size_t k = 0; k < it->n_not_tried; k++) {
+            list[k + 1] = it->not_tried[k];
+        }
+        it->not_tried = list;
+        it->n_not_tried++;
+        return;
+    }
 }

@@ -55,4 +55,8 @@ CS_MUST_USE bool cs_apply_wishes(struct cs_arena *arena, const struct cs_design 
 /* Fills `not_tried` from the findings of the evidence's review. */
 void cs_list_not_tried(const struct cs_evidence *evidence, struct cs_upgrades *upgrades);
 
+/* Adds the remedy that makes a failure rarer, if that failure alone keeps an availability missed
+ * after the changes. The search lacks it, because only the user knows the rate that remains. */
+void cs_add_rarer_failures(struct cs_arena *arena, struct cs_assessment *assessment);
+
 #endif

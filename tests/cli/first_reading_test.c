@@ -556,3 +556,65 @@ Test(first_reading, a_run_recommends_the_forced_failover_although_it_loses_data)
                          "target for data loss is then missed' -e 'meets all'",
            0, "Recover with forced quorum\nThe target for data loss is then missed\n");
 }
+
+Test(first_reading, a_minor_service_with_a_far_longer_outage_has_its_own_row)
+{
+    expect(
+        INIT(
+            "--template xprotect --rooms 2 --recording-servers 4 --mobile-server") "echo "
+                                                                                   "'{\"design\":"
+                                                                                   "\"d.json\","
+                                                                                   "\"until\":"
+                                                                                   "\"2h\","
+                                                                                   "\"actions\":["
+                                                                                   "{\"at\":"
+                                                                                   "\"10m\",\"do\":"
+                                                                                   "\"FailDomain\","
+                                                                                   "\"domain\":"
+                                                                                   "\"Room A\"},"
+                                                                                   "{\"at\":"
+                                                                                   "\"55m\",\"do\":"
+                                                                                   "\"RepairDomain"
+                                                                                   "\",\"domain\":"
+                                                                                   "\"Room A\"}]}' "
+                                                                                   ">s.json; "
+                                                                                   "@ run s.json "
+                                                                                   "--runs 1" WIDE
+                                                                                   " | grep -oE '^ "
+                                                                                   " Mobile and "
+                                                                                   "web  +4. "
+                                                                                   "min|^Also.*"
+                                                                                   "Mobile'"
+                                                                                   " | tr -d '0-9' "
+                                                                                   "| xargs",
+        0, "Mobile and web min\n");
+}
+
+#define POWER_CUTS                                                                                 \
+    "@ assess d.json --years 50 --target 'SQL Server=99.9%' --set "                                \
+    "'Failures.SitePower.Every=exponential(30d)'" WIDE
+
+Test(first_reading, an_assessment_names_the_remedy_for_a_failure_that_keeps_the_target_missed)
+{
+    expect(INIT("--template sql") POWER_CUTS " --report r.md >s; grep -l 'out of reach with the "
+                                             "changes that were tried' s r.md; grep -l 'with a "
+                                             "UPS' s r.md; grep -l -e '--try \"Rarer' s r.md",
+           0, "s\nr.md\ns\nr.md\ns\n");
+    expect(POWER_CUTS " --try \"$(grep -o 'Rarer: [^\"]*' s)\" | grep -c UPS", 1, "0\n");
+}
+
+#define ONE_SQL_SERVER                                                                             \
+    "jq -n '{Networks: [{Name: \"N\"}], Computers: [{Name: \"S\", Network: \"N\"}], XProtect: "    \
+    "null, "                                                                                       \
+    "SqlServer: {Computer: \"S\", Databases: [{Name: \"D\"}]}, Targets: {D: {Node: \"4h\"}}}' "    \
+    ">d.json; "
+
+Test(first_reading, a_single_sql_server_is_told_of_a_cluster_and_is_not_said_to_have_one)
+{
+    expect(ONE_SQL_SERVER "@ assess d.json --years 10" WIDE, 1,
+           "Run SQL Server as a failover cluster instance, not on S alone");
+    expect("@ weak-points d.json --show 2" WIDE
+           " | grep -o -e 'No other server can take over' -e 'part of "
+           "the cluster'",
+           0, "No other server can take over");
+}
