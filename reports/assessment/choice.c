@@ -15,40 +15,41 @@ static const char *say_names(const struct cs_document *words, enum cs_fixed_text
                                 {"names", cs_weak_join(&weak, names, count, MOST_NAMED, "; ")});
 }
 
-/* The purchases without a price that took part and help, each with its id for --price. */
+/* The purchases without a price that took part and help. Their hint is the id for --price. */
 static const char *say_unpriced(const struct cs_assessment_summary *summary,
-                                enum cs_fixed_text text)
+                                enum cs_fixed_text text, bool with_hints)
 {
     const struct cs_assessment *assessment = summary->assessment;
-    const char **ids = CS_NEW_ARRAY(summary->words->arena, const char *,
-                                    assessment->n_upgrades + 1);
+    const char **names = CS_NEW_ARRAY(summary->words->arena, const char *,
+                                      assessment->n_upgrades + 1);
     size_t count = 0;
     for (size_t i = 0; i < assessment->n_upgrades; i++) {
         const struct cs_upgrade *upgrade = &assessment->upgrades[i];
-        ids[count] = cs_say_with(summary->words, upgrade->title, upgrade->id);
+        names[count] = with_hints ? cs_say_with(summary->words, upgrade->title, upgrade->id)
+                                  : upgrade->title;
         count += upgrade->excluded == NULL && upgrade->price.unpriced > 0 && assessment->helps[i];
     }
-    return say_names(summary->words, text, ids, count);
+    return say_names(summary->words, text, names, count);
 }
 
 /* The search avoids purchases without a price, so it can't tell whether they are cheaper. */
-static const char *say_by_price(const struct cs_assessment_summary *summary)
+static const char *say_by_price(const struct cs_assessment_summary *summary, bool with_hints)
 {
     const struct cs_price *price = &summary->assessment->after.combination->price;
     if (price->unpriced > 0) {
         return cs_doc_fixed(summary->words, CS_T_ASSESS_FEWEST_UNPRICED);
     }
-    return price->cents == 0 ? NULL : say_unpriced(summary, CS_T_ASSESS_AMONG_PRICED);
+    return price->cents == 0 ? NULL : say_unpriced(summary, CS_T_ASSESS_AMONG_PRICED, with_hints);
 }
 
-static const char *say_choice(const struct cs_assessment_summary *summary)
+const char *cs_say_choice(const struct cs_assessment_summary *summary, bool with_hints)
 {
     const struct cs_assessment *assessment = summary->assessment;
     const struct cs_document *words = summary->words;
     const char *why = NULL;
     if (assessment->verdict == CS_ASSESS_REACHABLE &&
         assessment->after.combination->price.purchases > 0) {
-        why = assessment->by_price ? say_by_price(summary)
+        why = assessment->by_price ? say_by_price(summary, with_hints)
                                    : cs_doc_fixed(words, CS_T_ASSESS_BY_COUNT);
     }
     if (assessment->verdict == CS_ASSESS_OUT_OF_REACH &&
@@ -58,7 +59,9 @@ static const char *say_choice(const struct cs_assessment_summary *summary)
     }
     if (assessment->skips_architectures && (assessment->after.combination->price.purchases > 0 ||
                                             assessment->unlimited.combination != NULL)) {
-        why = cs_join(words, why, " ", cs_doc_fixed(words, CS_T_WAYS_OTHER_UNTRIED));
+        why = cs_join(
+            words, why, " ",
+            cs_say_hinted(words, cs_doc_fixed(words, CS_T_WAYS_OTHER_UNTRIED), with_hints));
     }
     if (assessment->architecture == NULL && assessment->n_architectures > 0) {
         why = cs_join(words, why, " ",
@@ -68,40 +71,47 @@ static const char *say_choice(const struct cs_assessment_summary *summary)
                    assessment->is_cut_short ? cs_doc_fixed(words, CS_T_ASSESS_CUT_SHORT) : NULL);
 }
 
-const char *cs_say_why_not(const struct cs_document *words, const char *reason, bool with_hint)
+const char *cs_say_hinted(const struct cs_document *words, const char *text, bool with_hint)
 {
-    const char *hint = strstr(reason, " (");
-    return with_hint || hint == NULL || strstr(hint, "--") == NULL
-               ? reason
-               : cs_arena_text(words->arena, reason, (size_t)(hint - reason));
+    const char *hint = strstr(text, " (");
+    const char *end = strrchr(text, ')');
+    if (with_hint || hint == NULL || end == NULL || end < hint || strstr(hint, "--") == NULL) {
+        return text;
+    }
+    return cs_join(words, cs_arena_text(words->arena, text, (size_t)(hint - text)), "", end + 1);
 }
 
 const char *cs_say_not_tried(const struct cs_assessment_summary *summary, bool with_hints)
 {
     const struct cs_document *words = summary->words;
-    const struct cs_not_tried *list = summary->untried;
     const size_t count = summary->assessment->verdict == CS_ASSESS_MET ? 0 : summary->n_untried;
     const struct cs_weak_words weak = {words->arena, words->cover->language};
-    const char **titles = CS_NEW_ARRAY(words->arena, const char *, count + 1);
     const char *text = NULL;
     for (size_t i = 0; i < count; i++) {
-        size_t alike = 0;
-        bool is_first = true;
-        for (size_t k = 0; k < count; k++) {
-            if (strcmp(list[k].reason, list[i].reason) == 0) {
-                titles[alike++] = list[k].title;
-                is_first = is_first && k >= i;
-            }
-        }
-        if (is_first) {
-            text = cs_join(
-                words, text, " ",
-                CS_SAID(words, CS_T_ASSESS_NOT_TRIED,
-                        {"reason", cs_say_why_not(words, list[i].reason, with_hints)},
-                        {"names", cs_weak_join(&weak, titles, alike, MOST_NOT_TRIED, "; ")}));
-        }
+        const struct cs_untried *it = &summary->untried[i];
+        text = cs_join(
+            words, text, " ",
+            CS_SAID(words, CS_T_ASSESS_NOT_TRIED,
+                    {"reason", cs_say_hinted(words, it->reason, with_hints)},
+                    {"names", cs_weak_join(&weak, it->titles, it->count, MOST_NOT_TRIED, "; ")}));
     }
     return text;
+}
+
+/* `room` is the number of all remedies. */
+static void add_untried(struct cs_assessment_summary *summary, size_t room, const char *title,
+                        const char *reason)
+{
+    struct cs_untried *it = summary->untried;
+    while (it->reason != NULL && strcmp(it->reason, reason) != 0) {
+        it++;
+    }
+    if (it->reason == NULL) {
+        it->reason = reason;
+        it->titles = CS_NEW_ARRAY(summary->words->arena, const char *, room);
+        summary->n_untried++;
+    }
+    it->titles[it->count++] = title;
 }
 
 static void select_others(struct cs_assessment_summary *summary)
@@ -110,22 +120,20 @@ static void select_others(struct cs_assessment_summary *summary)
     const struct cs_assessment *assessment = summary->assessment;
     size_t room = assessment->n_upgrades + assessment->n_not_tried + 1;
     const char **forbidden = CS_NEW_ARRAY(words->arena, const char *, room);
-    struct cs_not_tried *untried = CS_NEW_ARRAY(words->arena, struct cs_not_tried, room);
-    size_t n_forbidden = 0, n_untried = 0;
+    size_t n_forbidden = 0;
+    summary->untried = CS_NEW_ARRAY(words->arena, struct cs_untried, room);
     for (size_t i = assessment->n_upgrades; i > 0; i--) { /* the user's are the last */
         const struct cs_upgrade *it = &assessment->upgrades[i - 1];
         if (cs_same_text(it->excluded, "forbidden")) {
             forbidden[n_forbidden++] = it->title;
         } else if (it->excluded != NULL) {
-            untried[n_untried++] = (struct cs_not_tried){it->id, it->title, it->excluded};
+            add_untried(summary, room, it->title, it->excluded);
         }
     }
     for (size_t i = 0; i < assessment->n_not_tried; i++) {
-        untried[n_untried++] = assessment->not_tried[i];
+        add_untried(summary, room, assessment->not_tried[i].title, assessment->not_tried[i].reason);
     }
     summary->excluded = say_names(words, CS_T_ASSESS_EXCLUDED, forbidden, n_forbidden);
-    summary->untried = untried;
-    summary->n_untried = n_untried;
 }
 
 /* ---- Alternatives and the budget ---- */
@@ -186,11 +194,16 @@ static void add_alternative(struct cs_assessment_summary *summary,
             return;
         }
     }
+    const char *cost = cs_say_price(words, &other->price);
+    const struct cs_price *budget = summary->assessment->budget;
+    if (budget != NULL && other->price.cents > budget->cents) {
+        cost = cs_say_with(words, cost, cs_doc_fixed(words, CS_T_ASSESS_OVER_BUDGET));
+    }
     summary->alternatives[summary->n_alternatives++] = (struct cs_alternative){
-        title, cs_say_met(summary, other->standings), cs_say_price(words, &other->price)};
+        title, cs_say_met(summary, other->standings), cost};
 }
 
-/* Those that meet another target, and those for more money. */
+/* Those that meet another target, and those that meet more for more money. */
 static void select_alternatives(struct cs_assessment_summary *summary)
 {
     const struct cs_assessment *assessment = summary->assessment;
@@ -199,7 +212,13 @@ static void select_alternatives(struct cs_assessment_summary *summary)
     for (size_t g = 0; assessment->instead != NULL && g < assessment->n_goals; g++) {
         add_alternative(summary, assessment->instead[g]);
     }
-    add_alternative(summary, assessment->next.combination);
+    const struct cs_combination *next = assessment->next.combination;
+    if (summary->goals.count == 0 ||
+        (next != NULL &&
+         cs_count_goals(assessment, next, CS_TARGET_MET) >
+             cs_count_goals(assessment, assessment->after.combination, CS_TARGET_MET))) {
+        add_alternative(summary, next);
+    }
     add_alternative(summary, assessment->unlimited.combination);
 }
 
@@ -210,10 +229,13 @@ bool cs_is_short_of_money(const struct cs_assessment *assessment)
            (unlimited->price.cents > assessment->budget->cents || assessment->budget->cents == 0);
 }
 
-static const char *say_budget(const struct cs_assessment_summary *summary)
+const char *cs_say_budget(const struct cs_assessment_summary *summary, bool with_hints)
 {
     const struct cs_document *words = summary->words;
     const struct cs_assessment *assessment = summary->assessment;
+    if (assessment->budget == NULL) {
+        return NULL;
+    }
     const char *amount = cs_say_amount(words, assessment->budget);
     if (assessment->unlimited.combination == NULL) {
         return assessment->after.combination->price.purchases == 0
@@ -224,13 +246,11 @@ static const char *say_budget(const struct cs_assessment_summary *summary)
                    cs_is_short_of_money(assessment)
                        ? CS_SAID(words, CS_T_ASSESS_BUDGET_BEST, {"budget", amount})
                        : NULL,
-                   " ", say_unpriced(summary, CS_T_ASSESS_BUDGET_UNPRICED));
+                   " ", say_unpriced(summary, CS_T_ASSESS_BUDGET_UNPRICED, with_hints));
 }
 
 void cs_select_choice(struct cs_assessment_summary *summary)
 {
-    summary->choice = say_choice(summary);
-    summary->budget = summary->assessment->budget == NULL ? NULL : say_budget(summary);
     select_others(summary);
     select_alternatives(summary);
 }

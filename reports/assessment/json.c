@@ -214,12 +214,13 @@ static void put_summary(struct cs_text *out, const struct cs_assessment_summary 
     cs_json_text(out, "robustness", summary->robustness);
     put_blocks(out, summary);
     cs_json_text(out, "choice",
-                 cs_join(summary->words, summary->choice, " ", summary->assessment->unused_prices));
+                 cs_join(summary->words, cs_say_choice(summary, true), " ",
+                         summary->assessment->unused_prices));
     cs_json_text(out, "excluded", summary->excluded);
     cs_json_text(out, "basis", summary->basis);
     put_subject_rows(out, summary);
     cs_json_text(out, "notTried", cs_say_not_tried(summary, true));
-    cs_json_text(out, "budget", summary->budget);
+    cs_json_text(out, "budget", cs_say_budget(summary, true));
     cs_json_text(out, "operators", summary->operators);
     cs_text_puts(out, "}");
 }

@@ -145,28 +145,15 @@ static void add_table(const struct cs_assessment_layout *layout)
 static void add_untried(const struct cs_assessment_layout *layout)
 {
     struct cs_document *document = layout->document;
-    const struct cs_not_tried *list = layout->summary->untried;
-    size_t count = layout->summary->n_untried;
-    const char **titles = CS_NEW_ARRAY(document->arena, const char *, count + 1);
-    for (size_t i = 0; i < count; i++) {
-        size_t alike = 0;
-        bool is_first = true;
-        for (size_t k = 0; k < count; k++) {
-            if (strcmp(list[k].reason, list[i].reason) == 0) {
-                titles[alike++] = list[k].title;
-                is_first = is_first && k >= i;
-            }
-        }
-        if (!is_first) {
-            continue;
-        }
-        cs_doc_text(
-            document, CS_INK_PLAIN,
-            CS_SAID(document, CS_T_ASSESS_UNTRIED, {"count", cs_doc_number(document, alike)},
-                    {"reason", cs_say_why_not(document, list[i].reason, layout->is_terminal)}));
+    for (size_t i = 0; i < layout->summary->n_untried; i++) {
+        const struct cs_untried *it = &layout->summary->untried[i];
+        cs_doc_text(document, CS_INK_PLAIN,
+                    CS_SAID(document, CS_T_ASSESS_UNTRIED,
+                            {"count", cs_doc_number(document, it->count)},
+                            {"reason", cs_say_hinted(document, it->reason, layout->is_terminal)}));
         cs_doc_list(document);
-        for (size_t k = 0; k < alike; k++) {
-            cs_tell_cell(document, titles[k]);
+        for (size_t k = 0; k < it->count; k++) {
+            cs_tell_cell(document, it->titles[k]);
         }
     }
 }

@@ -71,7 +71,6 @@ static void add_alternatives(const struct cs_assessment_layout *layout)
             cs_tell_cell(document, summary->alternatives[i].met);
         }
     }
-    cs_doc_gap(document);
 }
 
 void cs_assessment_add_overview(const struct cs_assessment_layout *layout)
@@ -102,6 +101,9 @@ void cs_assessment_add_overview(const struct cs_assessment_layout *layout)
         add_alternatives(layout);
     }
     if (has_other) {
+        if (summary->n_alternatives > 0) {
+            cs_doc_gap(document);
+        }
         cs_assessment_add_both_ways(layout);
     }
     cs_doc_section(document, "risks", CS_T_ASSESS_RISKS);
@@ -113,8 +115,8 @@ void cs_assessment_add_overview(const struct cs_assessment_layout *layout)
     cs_tell_optional(document, CS_INK_PLAIN, summary->operators);
     cs_tell_optional(document, CS_INK_PLAIN,
                      cs_is_met_uncertainly(summary->assessment) ? NULL : summary->robustness);
-    const char *const notes[] = {summary->budget,
-                                 summary->choice,
+    const char *const notes[] = {cs_say_budget(summary, layout->is_terminal),
+                                 cs_say_choice(summary, layout->is_terminal),
                                  layout->is_terminal ? summary->assessment->unused_prices : NULL,
                                  summary->excluded,
                                  needs_causes ? cs_say_not_tried(summary, layout->is_terminal)

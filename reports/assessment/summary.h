@@ -62,6 +62,13 @@ struct cs_alternative {
     const char *title, *met, *cost;
 };
 
+/* Remedies that took no part in the search, for the same reason. */
+struct cs_untried {
+    const char *reason;
+    const char **titles;
+    size_t count;
+};
+
 /* A text that may be NULL says nothing then. */
 struct cs_assessment_summary {
     const struct cs_document *words; /* gives the arena and the language */
@@ -82,11 +89,9 @@ struct cs_assessment_summary {
     const char *harm;            /* the downtime that all steps add; may be NULL */
     struct cs_alternative *alternatives;
     size_t n_alternatives;
-    const char *choice;                 /* why these steps; may be NULL */
-    const char *excluded;               /* the changes that the user has forbidden; may be NULL */
-    const struct cs_not_tried *untried; /* other remedies that took no part */
+    const char *excluded;       /* the changes that the user has forbidden; may be NULL */
+    struct cs_untried *untried; /* by reason */
     size_t n_untried;
-    const char *budget; /* whether it limits the answer; may be NULL */
     size_t focus; /* the subject that is nearest to its limit with the changes, or beyond it */
     const char *remaining;  /* what keeps targets out of reach, or the causes; may be NULL */
     const char *robustness; /* may be NULL */
@@ -205,8 +210,12 @@ void cs_select_cautions(struct cs_assessment_summary *summary); /* cautions.c */
 void cs_select_verdict(struct cs_assessment_summary *summary);  /* verdict.c */
 void cs_select_doubts(struct cs_assessment_summary *summary);
 
-/* A reason may end with a hint in parentheses for who runs the program, which no customer needs. */
-const char *cs_say_why_not(const struct cs_document *words, const char *reason, bool with_hint);
+/* A text may have a hint in parentheses for who runs the program, which no customer needs. */
+const char *cs_say_hinted(const struct cs_document *words, const char *text, bool with_hint);
+
+/* Why these steps were chosen, and whether the budget limits them. Each may be NULL. */
+const char *cs_say_choice(const struct cs_assessment_summary *summary, bool with_hints);
+const char *cs_say_budget(const struct cs_assessment_summary *summary, bool with_hints);
 
 /* A sentence for each reason of the untried remedies; NULL if the targets are met without them. */
 const char *cs_say_not_tried(const struct cs_assessment_summary *summary, bool with_hints);

@@ -2,6 +2,7 @@
 #include "reports/weak_points/summary.h"
 #include "sim/base/caseless.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "reports/document/advice.h"
@@ -10,7 +11,7 @@
 
 /* The summary has three single failures and the first row of the other lists, and more while their
  * table stays within so many lines at 80 columns. A comparison needs that room for its own rows. */
-enum { SCREEN_LINES = 9, PAGE_LINES = 13, TITLE_COLUMNS = 33, OUTAGE_COLUMNS = 28 };
+enum { MOST_LINES = 9, TITLE_COLUMNS = 33, OUTAGE_COLUMNS = 28 };
 enum { MOST_DIFFERENCES = 3, MOST_NAMED = 4 };
 
 static const char *fixed(const struct cs_weak_summary *summary, enum cs_fixed_text text)
@@ -238,7 +239,7 @@ static const char *say_numbers(const struct cs_weak_summary *summary,
                                         {"count", whole(summary, count - named)});
 }
 
-static void select_lists(struct cs_weak_summary *summary, size_t room)
+static void select_lists(struct cs_weak_summary *summary)
 {
     static const enum cs_fixed_text texts[CS_WEAK_KINDS][2] = {
         {CS_T_WEAK_SINGLES, CS_T_WEAK_SINGLES_ARE},
@@ -257,11 +258,8 @@ static void select_lists(struct cs_weak_summary *summary, size_t room)
             }
         }
     }
-    choose_shown(summary, points->against == NULL ? room : 0);
+    choose_shown(summary, points->against == NULL ? MOST_LINES : 0);
     for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {
-        if (summary->is_for_page) { /* a page keeps the order of the ranks */
-            summary->lists[kind].n_shown = 0;
-        }
         list_shown(&summary->lists[kind]);
         list_end(summary, &summary->lists[kind], kind == CS_WEAK_SINGLE ? CS_T_NONE : no_pairs);
     }
@@ -416,7 +414,7 @@ static bool can_wait(const struct cs_weak_summary *summary, const struct cs_weak
 /* The rows of the summary, each list in turn. Nothing is bought for one that can wait. */
 static void add_changes_in_turn(struct cs_weak_summary *summary, bool also_waiting)
 {
-    for (size_t place = 0; place < PAGE_LINES; place++) {
+    for (size_t place = 0; place < summary->points->n_findings; place++) {
         for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {
             const struct cs_weak_list *list = &summary->lists[kind];
             const struct cs_weak_row *row = place < list->n_shown ? list->shown[place] : NULL;
@@ -685,8 +683,8 @@ static const char *title_of(const struct cs_weak_summary *summary)
                : title;
 }
 
-static const struct cs_weak_summary *make(struct cs_arena *arena,
-                                          const struct cs_weak_report *report, size_t room)
+const struct cs_weak_summary *cs_weak_summary_make(struct cs_arena *arena,
+                                                   const struct cs_weak_report *report)
 {
     const struct cs_weak_points *points = report->points;
     struct cs_weak_summary *summary = CS_NEW(arena, struct cs_weak_summary);
@@ -697,7 +695,6 @@ static const struct cs_weak_summary *make(struct cs_arena *arena,
         summary->words.language = cs_story_language(calm, summary->words.language);
     }
     summary->report = report;
-    summary->is_for_page = room != SCREEN_LINES;
     summary->points = points;
     summary->title = title_of(summary);
     summary->rows = CS_NEW_ARRAY(arena, struct cs_weak_row, points->n_findings + 1);
@@ -706,7 +703,7 @@ static const struct cs_weak_summary *make(struct cs_arena *arena,
                                             &points->findings[i]);
     }
     cs_weak_select_verdicts(summary);
-    select_lists(summary, room);
+    select_lists(summary);
     if (points->against != NULL) {
         select_differences(summary);
     }
@@ -720,16 +717,19 @@ static const struct cs_weak_summary *make(struct cs_arena *arena,
     return summary;
 }
 
-const struct cs_weak_summary *cs_weak_summary_make(struct cs_arena *arena,
-                                                   const struct cs_weak_report *report)
+static int by_rank(const void *a, const void *b)
 {
-    return make(arena, report, SCREEN_LINES);
+    const struct cs_weak_row *const *first = a, *const *second = b;
+    return (*first > *second) - (*first < *second);
 }
 
 const struct cs_weak_summary *cs_weak_summary_for_page(struct cs_arena *arena,
                                                        const struct cs_weak_report *report)
 {
-    size_t remarks = (size_t)(report->n_errors > 0) + (report->points->n_unchecked > 0) +
-                     (report->points->n_losses > 0);
-    return make(arena, report, PAGE_LINES - 2 * remarks);
+    const struct cs_weak_summary *summary = cs_weak_summary_make(arena, report);
+    for (const struct cs_weak_list *it = summary->lists; it < summary->lists + CS_WEAK_KINDS;
+         it++) {
+        qsort((void *)it->shown, it->n_shown, sizeof(const struct cs_weak_row *), by_rank);
+    }
+    return summary;
 }

@@ -117,7 +117,6 @@ struct cs_weak_judged {
 struct cs_weak_summary {
     struct cs_weak_words words;
     const struct cs_weak_report *report;
-    bool is_for_page; /* of a report, which doesn't list every row */
     const struct cs_weak_points *points;
     const char *title;        /* of a report */
     const char *headline;     /* no full stop */
@@ -145,7 +144,7 @@ struct cs_weak_summary {
 const struct cs_weak_summary *cs_weak_summary_make(struct cs_arena *arena,
                                                    const struct cs_weak_report *report);
 
-/* The same with as many rows as page one of a report has room for. */
+/* The same for a report, whose rows keep the order of their ranks. */
 const struct cs_weak_summary *cs_weak_summary_for_page(struct cs_arena *arena,
                                                        const struct cs_weak_report *report);
 

@@ -95,6 +95,7 @@ void cs_add_rarer_failures(struct cs_arena *arena, struct cs_assessment *it)
         enum cs_fixed_text title;
     } remedies[] = {{"SitePower", CS_R_POWER, CS_T_ADVICE_POWER},
                     {"RoomFailure", CS_R_POWER, CS_T_ADVICE_POWER},
+                    {"RackFailure", CS_R_POWER, CS_T_ADVICE_POWER},
                     {"BadUpdate", CS_R_TEST_START, CS_T_ADVICE_TEST_UPDATE}};
     for (size_t i = 0; i < CS_LEN(remedies); i++) {
         if (!keeps_target_missed(it, remedies[i].failure)) {

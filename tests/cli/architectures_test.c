@@ -457,3 +457,10 @@ Test(architectures, a_virtual_machine_for_an_owned_server_costs_the_migration_to
                          "--width 900 | grep -o 'with high availability  .*1,23.$'",
            0, "1,234\n");
 }
+
+Test(architectures, a_document_names_missing_prices_by_title)
+{
+    expect(SERVER COMPARE TWO_WAYS "--target 'Log in=99.975%' --budget 15000 --report r.md >o; "
+                                   "grep -o 'parts without a price: [^.]*' r.md",
+           0, "parts without a price: server; failover licence\n");
+}

@@ -176,6 +176,21 @@ Test(assess, a_budget_buys_the_best_that_fits_and_names_what_more_would_buy)
            "250000\n");
 }
 
+Test(assess, an_alternative_over_budget_is_marked_and_meets_more_targets)
+{
+    expect(DESIGN ASSESS PRICES
+           "--budget 0 --width 900 | grep -o 'EUR [0-9,]* (over budget)' | xargs",
+           0, "EUR 6,500 (over budget)\n");
+}
+
+Test(assess, only_the_terminal_has_ids_of_prices)
+{
+    expect(DESIGN ASSESS
+           "--target App=99.992% --budget 3000 --width 900 --report r.md >s; "
+           "grep -c 'may not fit' s r.md; grep -l 'may not fit.*switch:Public' s r.md",
+           0, "s:1\nr.md:1\ns\n");
+}
+
 /* A standby helps recording alone, and a controller log-in alone. */
 #define TWO_CHANGES                                                                                \
     "@ init design d.json --template xprotect --recording-servers 1 "                              \

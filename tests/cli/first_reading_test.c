@@ -143,7 +143,7 @@ Test(first_reading, weak_points_says_how_often_to_back_up)
 {
     expect(INIT("--template failover-pair") "@ weak-points d.json --single-only "
                                             "--target 'Configuration=data loss 1h'" WIDE,
-           1, "Back up the databases every 1 h.");
+           1, "Back up the databases or their logs every 1 h.");
 }
 
 Test(first_reading, an_outage_that_ends_with_the_return_of_a_disk_says_so)
@@ -525,20 +525,17 @@ Test(first_reading, a_lost_workstation_shares_no_row_with_one_that_works)
            0, "stops after 3 h");
 }
 
+#define UNMIRRORED INIT("--template xprotect --rooms 2 --no-mirror")
+
 Test(first_reading, backups_in_the_room_of_the_databases_are_named_without_a_target)
 {
-    expect(
-        INIT("--template xprotect --rooms 2 --no-mirror") "for room in A B; do for command in "
-                                                          "'weak-points --single-only' 'assess "
-                                                          "--years 10 --forbid mirror'; do @ "
-                                                          "$command d.json "
-                                                          "--set "
-                                                          "\"Computers[BACKUP1].FaultDomain=Room "
-                                                          "$room\"" WIDE
-                                                          " | grep -c 'together with "
-                                                          "their backups.*Room A). Keep backups in "
-                                                          "another place'; done; done | xargs",
-        0, "1 1 0 0\n");
+    expect(UNMIRRORED
+           "for room in A B; do for command in 'weak-points --single-only' "
+           "'assess --years 10 --forbid mirror'; do "
+           "@ $command d.json --set \"Computers[BACKUP1].FaultDomain=Room $room\"" WIDE
+           " | grep -c 'together with their backups.*Room A). Keep backups in another place'; "
+           "done; done | xargs",
+           0, "1 1 0 0\n");
 }
 
 #define RECOVERY_SITE INIT("--template sql --sql availability-group --recovery-site --nodes A,B,C")
@@ -546,7 +543,7 @@ Test(first_reading, backups_in_the_room_of_the_databases_are_named_without_a_tar
 Test(first_reading, a_target_of_no_data_loss_still_gets_frequent_backups)
 {
     expect(RECOVERY_SITE "@ assess d.json --years 10 --target 'SQL Server=data loss 0s'" WIDE, 1,
-           "Back up the databases every 1 min");
+           "Back up the databases or their logs every 1 min");
 }
 
 Test(first_reading, a_run_recommends_the_forced_failover_although_it_loses_data)
@@ -557,37 +554,16 @@ Test(first_reading, a_run_recommends_the_forced_failover_although_it_loses_data)
            0, "Recover with forced quorum\nThe target for data loss is then missed\n");
 }
 
+#define MOBILE INIT("--template xprotect --rooms 2 --recording-servers 4 --mobile-server")
+
 Test(first_reading, a_minor_service_with_a_far_longer_outage_has_its_own_row)
 {
-    expect(
-        INIT(
-            "--template xprotect --rooms 2 --recording-servers 4 --mobile-server") "echo "
-                                                                                   "'{\"design\":"
-                                                                                   "\"d.json\","
-                                                                                   "\"until\":"
-                                                                                   "\"2h\","
-                                                                                   "\"actions\":["
-                                                                                   "{\"at\":"
-                                                                                   "\"10m\",\"do\":"
-                                                                                   "\"FailDomain\","
-                                                                                   "\"domain\":"
-                                                                                   "\"Room A\"},"
-                                                                                   "{\"at\":"
-                                                                                   "\"55m\",\"do\":"
-                                                                                   "\"RepairDomain"
-                                                                                   "\",\"domain\":"
-                                                                                   "\"Room A\"}]}' "
-                                                                                   ">s.json; "
-                                                                                   "@ run s.json "
-                                                                                   "--runs 1" WIDE
-                                                                                   " | grep -oE '^ "
-                                                                                   " Mobile and "
-                                                                                   "web  +4. "
-                                                                                   "min|^Also.*"
-                                                                                   "Mobile'"
-                                                                                   " | tr -d '0-9' "
-                                                                                   "| xargs",
-        0, "Mobile and web min\n");
+    expect(MOBILE "echo '{\"design\":\"d.json\",\"until\":\"2h\",\"actions\":["
+                  "{\"at\":\"10m\",\"do\":\"FailDomain\",\"domain\":\"Room A\"},"
+                  "{\"at\":\"55m\",\"do\":\"RepairDomain\",\"domain\":\"Room A\"}]}' >s.json; "
+                  "@ run s.json --runs 1" WIDE
+                  " | grep -oE '^  Mobile and web  +4. min|^Also.*Mobile' | tr -d '0-9' | xargs",
+           0, "Mobile and web min\n");
 }
 
 #define POWER_CUTS                                                                                 \

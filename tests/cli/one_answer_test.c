@@ -259,3 +259,11 @@ Test(one_answer, the_trace_says_that_a_former_owner_knows_the_address)
            "Server after 1m' --runs 1 --seed 10",
            0, "fails over to D");
 }
+
+/* The recommendations follow from the rows. */
+Test(one_answer, weak_points_shows_the_same_rows_on_the_screen_and_in_a_document)
+{
+    expect(HOSPITAL "@ weak-points d.json --single-only --width 900 --report r.md >s; "
+                    "grep -ohE '[0-9]+ of [0-9]+ rows' s r.md | uniq -c | awk '{print $1}' | xargs",
+           0, "2\n");
+}

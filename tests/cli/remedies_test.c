@@ -172,7 +172,7 @@ Test(remedies, backups_follow_a_limit_below_an_hour_also_of_a_role)
     expect("@ init design d.json --force --template sql >o; " LIST
            "--target 'SQL Server=data loss 15m' | jq -r '.changes[] | select(.id == \"backups\") | "
            ".title'",
-           "Back up the databases every 15 min\n");
+           "Back up the databases or their logs every 15 min\n");
 }
 
 Test(remedies, hot_standbys_are_offered_for_a_limit_that_cold_ones_miss)

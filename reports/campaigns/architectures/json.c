@@ -172,7 +172,7 @@ static void put_verdict(struct cs_text *out, const struct cs_document *words,
                         const struct cs_architectures *all)
 {
     cs_json_text(out, "headline", cs_say_way_headline(words, all));
-    cs_json_text(out, "sentence", cs_say_way_reason(words, all));
+    cs_json_text(out, "sentence", cs_say_way_reason(words, all, true));
 }
 
 void cs_ways_json(struct cs_text *out, const struct cs_sizing_comparison *comparison)

@@ -56,7 +56,7 @@ static const char *say_targets(const struct cs_document *words, const struct cs_
 void cs_tell_way_choice(struct cs_document *document, const struct cs_architectures *all)
 {
     cs_doc_headline(document, CS_INK_BOLD, cs_say_way_headline(document, all),
-                    cs_say_way_reason(document, all));
+                    cs_say_way_reason(document, all, document->is_screen));
 }
 
 /* Rows of facts: the way's purchases, changes and risks. */

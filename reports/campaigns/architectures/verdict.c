@@ -71,8 +71,9 @@ static enum cs_fixed_text ground_of(const struct cs_architectures *all)
                                 : CS_T_WAYS_CLOSEST;
 }
 
-/* The ids of the way's purchases without a price, each once. */
-static const char *say_unpriced(const struct cs_document *words, const struct cs_way *way)
+/* The way's purchases without a price, each once: their ids for --price, or their titles. */
+static const char *say_unpriced(const struct cs_document *words, const struct cs_way *way,
+                                bool as_ids)
 {
     const char *list = NULL;
     for (size_t i = 0; i < way->n_purchases + way->n_improvements; i++) {
@@ -82,8 +83,9 @@ static const char *say_unpriced(const struct cs_document *words, const struct cs
         /* With the way's id, the price would not be that of the migration. */
         static const char migration[] = "architecture";
         const char *id = strncmp(it->id, migration, strlen(migration)) == 0 ? migration : it->id;
-        if (it->price.unpriced > 0 && (list == NULL || strstr(list, id) == NULL)) {
-            list = cs_join(words, list, ", ", id);
+        const char *name = as_ids ? id : it->title;
+        if (it->price.unpriced > 0 && (list == NULL || strstr(list, name) == NULL)) {
+            list = cs_join(words, list, as_ids ? ", " : "; ", name);
         }
     }
     return list;
@@ -91,20 +93,20 @@ static const char *say_unpriced(const struct cs_document *words, const struct cs
 
 /* The missing prices that can change the choice; NULL. */
 static const char *say_prices_to_get(const struct cs_document *words,
-                                     const struct cs_architectures *all)
+                                     const struct cs_architectures *all, bool as_ids)
 {
     const struct cs_way *choice = all->choice;
     if (choice->price.unpriced > 0 && !choice->is_over_budget &&
         (all->budget != NULL || ground_of(all) == CS_T_WAYS_PROBABLY_CHEAPEST)) {
         return CS_SAID(words, all->budget != NULL ? CS_T_WAYS_LEFT : CS_T_WAYS_GET_PRICES,
-                       {"price", all->left.text}, {"list", say_unpriced(words, choice)});
+                       {"price", all->left.text}, {"list", say_unpriced(words, choice, as_ids)});
     }
     return all->unpriced == NULL
                ? NULL
                : CS_SAID(words, CS_T_WAYS_LACKS_PRICE,
                          {"name",
                           cs_doc_sentence(words, cs_doc_fixed(words, all->unpriced->type->name))},
-                         {"list", say_unpriced(words, all->unpriced)});
+                         {"list", say_unpriced(words, all->unpriced, as_ids)});
 }
 
 const char *cs_say_way_risks(const struct cs_document *words, const struct cs_way *way,
@@ -136,7 +138,8 @@ const char *cs_say_way_risks(const struct cs_document *words, const struct cs_wa
                    way->type->is_documented ? NULL : cs_doc_fixed(words, CS_T_WAYS_UNDOCUMENTED));
 }
 
-const char *cs_say_way_reason(const struct cs_document *words, const struct cs_architectures *all)
+const char *cs_say_way_reason(const struct cs_document *words, const struct cs_architectures *all,
+                              bool with_ids)
 {
     const struct cs_way *choice = all->choice;
     size_t met = all->reason == CS_CHOICE_PRICE
@@ -155,7 +158,7 @@ const char *cs_say_way_reason(const struct cs_document *words, const struct cs_a
         {"targets", targets});
     text = cs_join(words, text, " ",
                    all->wins_as_documented ? cs_doc_fixed(words, CS_T_WAYS_AS_DOCUMENTED) : NULL);
-    return cs_join(words, text, " ", say_prices_to_get(words, all));
+    return cs_join(words, text, " ", say_prices_to_get(words, all, with_ids));
 }
 
 bool cs_is_way_rival(const struct cs_architectures *all, const struct cs_way *way)

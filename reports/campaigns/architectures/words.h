@@ -78,7 +78,10 @@ const char *cs_say_so_many_targets(const struct cs_document *words, size_t count
 
 const char *cs_say_way_headline(const struct cs_document *words,
                                 const struct cs_architectures *all);
-const char *cs_say_way_reason(const struct cs_document *words, const struct cs_architectures *all);
+
+/* `with_ids` names missing prices as --price does, which no customer needs. */
+const char *cs_say_way_reason(const struct cs_document *words, const struct cs_architectures *all,
+                              bool with_ids);
 
 /* What to know before choosing it: a split brain, a new warning, the manual steps that its met
  * goals need, a full edition, and missing support. NULL: nothing. */

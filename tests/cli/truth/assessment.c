@@ -306,15 +306,25 @@ static void check_weak_points(struct assessed *assessed, size_t side)
 
 /* ---- The formats ---- */
 
+/* Documents leave out the hints in parentheses, which are for who runs the program. */
+static void require_around_hints(struct evidence *evidence, const char *text)
+{
+    while (text != NULL && *text != '\0') {
+        size_t length = strcspn(text, "(");
+        require_in_formats(evidence, cs_arena_text(evidence->facts->arena, text, length));
+        text = strchr(text + length, ')');
+    }
+}
+
 static void check_texts(struct evidence *evidence)
 {
-    static const char *const texts[] = {"headline", "sentence", "robustness",
-                                        "choice",   "excluded", "basis"};
+    static const char *const texts[] = {"headline", "sentence", "robustness", "excluded", "basis"};
     struct cs_arena *arena = evidence->facts->arena;
     const cJSON *summary = member(evidence->json, "summary"), *row = NULL;
     for (size_t i = 0; i < CS_LEN(texts); i++) {
         require_in_formats(evidence, text_in(summary, texts[i]));
     }
+    require_around_hints(evidence, text_in(summary, "choice"));
     if (strcmp(text_in(evidence->json, "verdict"), "out of reach") == 0) {
         require_in_formats(evidence, text_in(summary, "remaining"));
     }
