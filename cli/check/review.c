@@ -85,6 +85,7 @@ struct cs_design_review *cs_design_review_of(struct cs_arena *arena, const struc
                                         .title = review->title,
                                         .imported = review->imported,
                                         .n_assumed = review->n_assumed};
+    result->lacks_xprotect = review->design != NULL && review->design->n_components == 0;
     result->checks = CS_NEW_ARRAY(arena, struct cs_design_check, CS_CHECKS);
     result->findings = CS_NEW_ARRAY(arena, struct cs_design_finding, review->n_findings + 1);
     result->assumed = CS_NEW_ARRAY(arena, struct cs_design_value, review->n_assumed + 1);

@@ -46,8 +46,8 @@ uint64_t cs_doc_findings(struct cs_document *document, const struct cs_review_su
                    CS_FILLED(document->arena, document->cover->language, CS_T_REVIEW_RATED,
                              {"severity", row->severity}, {"risk", row->risk}),
                    inks[check->priority], 0);
-        cs_doc_add(document, cs_review_source_text(document, check->source, &used), CS_INK_FAINT,
-                   0);
+        cs_doc_add(document, cs_review_source_text(document, summary->review, check->source, &used),
+                   CS_INK_FAINT, 0);
     }
     (void)cs_doc_drop_if_empty(document);
     return used;
@@ -97,7 +97,8 @@ void cs_doc_main_findings(struct cs_document *document, const struct cs_review_s
                 cs_doc_add(document, item->severity, inks[priority], 0);
                 cs_doc_add(document, item->found, CS_INK_PLAIN, 0);
                 cs_doc_add(document, item->first_step, CS_INK_PLAIN, 0);
-                (void)cs_review_source_text(document, item->first->check->source, &used);
+                (void)cs_review_source_text(document, summary->review, item->first->check->source,
+                                            &used);
             }
         }
     }

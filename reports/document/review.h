@@ -58,6 +58,7 @@ struct cs_design_review {
     struct cs_design_gap *gaps;
     size_t n_gaps;
     const char *imported; /* the date of an existing cluster's export; NULL for a plan */
+    bool lacks_xprotect;  /* so Milestone's guide is not cited */
     struct cs_design_value *assumed;
     size_t n_assumed;
 };
@@ -82,7 +83,8 @@ struct cs_review_source {
 /* The source of a check for readers who do not know docs/specification/facts.md: "Milestone guide,
  * page 7; Create a failover cluster". Adds to the set `used` a bit for each document, which
  * cs_review_source_at has. */
-const char *cs_review_source_text(const struct cs_document *document, const char *source,
+const char *cs_review_source_text(const struct cs_document *document,
+                                  const struct cs_design_review *review, const char *source,
                                   uint64_t *used);
 const struct cs_review_source *cs_review_source_at(size_t place); /* NULL behind the last */
 

@@ -243,7 +243,8 @@ static void add_pages(struct cs_text *out, const char *pages, size_t length)
     }
 }
 
-const char *cs_review_source_text(const struct cs_document *document, const char *source,
+const char *cs_review_source_text(const struct cs_document *document,
+                                  const struct cs_design_review *review, const char *source,
                                   uint64_t *used)
 {
     static const char guide[] = "guide, ";
@@ -253,7 +254,7 @@ const char *cs_review_source_text(const struct cs_document *document, const char
     for (const char *at = source; *at != '\0';) {
         size_t length = strcspn(at, ";");
         const char *before = text.length == 0 ? "" : "; ";
-        if (begins(at, guide)) {
+        if (begins(at, guide) && !review->lacks_xprotect) {
             named |= (uint64_t)1 << GUIDE;
             cs_text_printf(&text, "%s%s, ", before, sources[GUIDE].title);
             add_pages(&text, at + strlen(guide), length - strlen(guide));
@@ -266,6 +267,7 @@ const char *cs_review_source_text(const struct cs_document *document, const char
         at += length;
         at += strspn(at, "; ");
     }
+    titles &= ~((uint64_t)review->lacks_xprotect << GUIDE);
     add_titles(&text, source, titles & ~named);
     *used |= titles | named;
     if (text.length == 0) {

@@ -326,6 +326,7 @@ const struct cs_review_summary *cs_review_summary_make(struct cs_arena *arena,
 {
     struct cs_review_summary *summary = CS_NEW(arena, struct cs_review_summary);
     const struct making making = {arena, language, review, summary};
+    summary->review = review;
     summary->checks = CS_NEW_ARRAY(arena, struct cs_review_item, review->n_checks + 1);
     summary->rows = CS_NEW_ARRAY(arena, struct cs_review_item, review->n_findings + 1);
     for (size_t i = 0; i < review->n_findings; i += review->findings[i].check->n_findings) {

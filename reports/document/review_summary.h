@@ -24,6 +24,7 @@ struct cs_review_item {
 enum { CS_REVIEW_RISKS = 3 };
 
 struct cs_review_summary {
+    const struct cs_design_review *review;
     enum cs_review_verdict verdict;
     enum cs_ink tone;
     const char *unknown;           /* "Not checked, because unknown: backups."; NULL */

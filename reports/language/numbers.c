@@ -143,10 +143,11 @@ const char *cs_say_length(struct cs_arena *arena, const struct cs_language *lang
     if (!(years >= 1)) {
         return cs_say_span(arena, us);
     }
-    bool is_whole = years < 1e18 && fabs(years - round(years)) < 1e-3;
+    bool is_whole = years < 1e18 && fabs(years - round(years)) < (years < 10 ? 0.05 : 1e-3);
     const char *count = is_whole ? cs_say_whole(arena, (uint64_t)round(years))
                                  : cs_say_count(arena, years);
-    return CS_FILLED(arena, language, years == 1 ? CS_T_SIZE_YEAR : CS_T_SIZE_YEARS,
+    return CS_FILLED(arena, language,
+                     is_whole && round(years) == 1 ? CS_T_SIZE_YEAR : CS_T_SIZE_YEARS,
                      {"count", count});
 }
 

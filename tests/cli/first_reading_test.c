@@ -594,3 +594,20 @@ Test(first_reading, a_single_sql_server_is_told_of_a_cluster_and_is_not_said_to_
            "the cluster'",
            0, "No other server can take over");
 }
+
+Test(first_reading, a_review_cites_milestone_only_for_xprotect)
+{
+    expect(
+        "for kind in sql xprotect; do @ init design $kind.json --template $kind >o; "
+        "@ check $kind.json --report $kind.md >o; done; grep -l Milestone.guide sql.md xprotect.md",
+        0, "xprotect.md\n");
+}
+
+Test(first_reading, nearly_whole_years_have_no_decimal)
+{
+    expect(
+        INIT(
+            "--template sql --witness file-share") "@ campaign d.json --years 10 --report r.md >o; "
+                                                   "grep -o '^| Witness failure | [^|]*|' r.md",
+        0, "| Witness failure | 3 years |\n");
+}
