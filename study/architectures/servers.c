@@ -34,9 +34,8 @@ bool cs_lacks_hosts(const struct cs_design *design)
     return lacks;
 }
 
-/* Each server gets a host of its own, and runs on that host's disks unless other virtual machines
- * need the datastore. */
-static void give_hosts(struct cs_sketch *sketch)
+/* Each server gets a host of its own. */
+static void give_hosts(struct cs_sketch *sketch, bool leaves_datastore)
 {
     struct cs_edit *edit = sketch->edit;
     for (int i = 0; i < (sketch->way == CS_WAY_SINGLE ? 1 : edit->n_slots); i++) {
@@ -53,20 +52,8 @@ static void give_hosts(struct cs_sketch *sketch)
                         "'Hardware':$,'FaultDomain':$", (const char *)NULL, slot->host);
         }
     }
-    if (edit->from->infrastructure.hypervisor.shared_datastore && !has_other_guests(edit->from)) {
+    if (leaves_datastore) {
         cs_edit_remove(edit->root, "Hypervisor");
-    }
-}
-
-/* The way's figures hold only without the datastore that the servers are on now. */
-static void note_own_disks(struct cs_sketch *sketch, bool keeps_hosts)
-{
-    const struct cs_design *design = sketch->edit->from;
-    const bool leaves = keeps_hosts ? !has_other_guests(design)
-                                    : !sketch->keeps_cluster || sketch->way == CS_WAY_GROUP;
-    if (leaves && design->infrastructure.hypervisor.shared_datastore &&
-        sketch->edit->slots[0].host != NULL) {
-        cs_sketch_note(sketch, CS_T_WAYS_OWN_DISKS, "");
     }
 }
 
@@ -96,9 +83,16 @@ void cs_sketch_place_servers(struct cs_sketch *sketch)
                               edit->from->infrastructure.hypervisor.restarts &&
                               has_other_guests(edit->from);
     const bool keeps_hosts = limits_host_failures(edit->from) && !is_restarted;
-    note_own_disks(sketch, keeps_hosts);
+    /* Servers run on their own disks, unless other virtual machines need the datastore. */
+    const bool leaves_datastore = edit->from->infrastructure.hypervisor.shared_datastore &&
+                                  (keeps_hosts
+                                       ? !has_other_guests(edit->from)
+                                       : !sketch->keeps_cluster || sketch->way == CS_WAY_GROUP);
+    if (leaves_datastore && slots[0].host != NULL) {
+        cs_sketch_note(sketch, CS_T_WAYS_OWN_DISKS, "");
+    }
     if (keeps_hosts) {
-        give_hosts(sketch); /* without them the target would not be tested */
+        give_hosts(sketch, leaves_datastore); /* without them the target would not be tested */
     } else if (!stay_virtual) {
         slots[0].host = slots[1].host = NULL;
     }
