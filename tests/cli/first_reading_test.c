@@ -574,8 +574,8 @@ Test(first_reading, an_assessment_names_the_remedy_for_a_failure_that_keeps_the_
 {
     expect(INIT("--template sql") POWER_CUTS " --report r.md >s; grep -l 'out of reach with the "
                                              "changes that were tried' s r.md; grep -l 'with a "
-                                             "UPS' s r.md; grep -l -e '--try \"Rarer' s r.md",
-           0, "s\nr.md\ns\nr.md\ns\n");
+                                             "UPS' s r.md; grep -c -e '--try \"Rarer' s r.md",
+           0, "s\nr.md\ns\nr.md\ns:1\nr.md:0\n");
     expect(POWER_CUTS " --try \"$(grep -o 'Rarer: [^\"]*' s)\" | grep -c UPS", 1, "0\n");
 }
 
@@ -597,17 +597,16 @@ Test(first_reading, a_single_sql_server_is_told_of_a_cluster_and_is_not_said_to_
 
 Test(first_reading, a_review_cites_milestone_only_for_xprotect)
 {
-    expect(
-        "for kind in sql xprotect; do @ init design $kind.json --template $kind >o; "
-        "@ check $kind.json --report $kind.md >o; done; grep -l Milestone.guide sql.md xprotect.md",
-        0, "xprotect.md\n");
+    expect("for kind in sql xprotect; do @ init design $kind.json --template $kind >o; "
+           "@ check $kind.json --report $kind.md >o; done; "
+           "grep -l Milestone.guide sql.md xprotect.md | xargs echo cited:",
+           0, "cited: xprotect.md\n");
 }
 
 Test(first_reading, nearly_whole_years_have_no_decimal)
 {
-    expect(
-        INIT(
-            "--template sql --witness file-share") "@ campaign d.json --years 10 --report r.md >o; "
-                                                   "grep -o '^| Witness failure | [^|]*|' r.md",
-        0, "| Witness failure | 3 years |\n");
+    expect("@ init design d.json --template sql --witness file-share >o; "
+           "@ campaign d.json --years 10 --report r.md >o; "
+           "grep -o '^| Witness failure | [^|]*|' r.md",
+           0, "| Witness failure | 3 years |\n");
 }

@@ -220,8 +220,9 @@ Test(pictures, memory_that_is_refused_leaves_no_half_picture)
            "rm -f a.svg; LD_PRELOAD=" CS_INJECT_LIBRARY
            " CS_INJECT=malloc:$n:ENOMEM @ report " TRACE
            " -o a.svg 2>e; s=$?; case $s in 0) cmp a.svg whole.svg || echo half;; 3) [ $(wc -l <e) "
-           "= 1 ] && [ ! -e a.svg ] || echo bad $n $(cat e);; *) echo $n $s;; esac; done; ls",
-           0, "e\nwhole.svg\n");
+           "= 1 ] && [ ! -e a.svg ] || echo bad $n $(cat e);; *) echo $n $s;; esac; done >bad; "
+           "rm -f a.svg; echo left: $(cat bad) $(ls)",
+           0, "left: bad e whole.svg\n");
 }
 
 /* gnuplot draws a character that no font has as a box that covers the picture. */

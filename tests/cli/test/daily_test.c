@@ -22,7 +22,8 @@ Test(daily, last_failed_runs_what_did_not_pass)
 
 Test(daily, a_folder_that_is_tidy_stays_so)
 {
-    expect(SETTING "@ test all; ls -A", 0, "all\ndesigns\n");
+    expect(SETTING "@ test all; LC_ALL=C ls -A | xargs echo files:", 0,
+           "files: .err .out all designs\n");
 }
 
 /* Waits up to a minute until the output has the text. */
