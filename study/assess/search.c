@@ -141,11 +141,14 @@ static bool look_closer(struct cs_search *search, const struct cs_screened *scre
            search->effort.years != before.years;
 }
 
-/* The least that a screened downtime may be. A design that a narrow interval leaves undecided has
- * no margin, and must not pass for one that meets its goal. A tenth is assumed to be narrow. */
-static double least_downtime(const struct cs_estimate *it, double allowed)
+/* The least that a screened downtime may be. A design that a narrow interval leaves undecided after
+ * all further years has no margin, and must not pass for one that meets its goal. A tenth is
+ * assumed to be narrow. */
+static double least_downtime(const struct cs_search *search, const struct cs_estimate *it,
+                             double allowed)
 {
-    return it->low <= allowed && allowed < it->high && it->high - it->low < 0.1 * it->value
+    return search->evaluator->may_add_years && it->low <= allowed && allowed < it->high &&
+                   it->high - it->low < 0.1 * it->value
                ? (allowed + it->high) / 2.0
                : it->low;
 }
@@ -164,7 +167,7 @@ static bool calibrate(struct cs_search *search, const struct cs_screened *screen
         if (criterion->goal == NULL || !criterion->is_downtime || !it->known) {
             continue;
         }
-        const double low = least_downtime(it, (double)criterion->goal->allowed);
+        const double low = least_downtime(search, it, (double)criterion->goal->allowed);
         if (guess > 0.0 && it->high > 0.0 && (guess < low || guess > it->high)) {
             search->factors[criterion->subject] *= guess < low
                                                        ? low / guess * (1.0 + rounding)

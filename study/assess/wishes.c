@@ -181,8 +181,13 @@ static bool check_id(const struct cs_upgrade_recipes *recipes, const char *optio
         }
     }
     const char *way = cs_arena_printf(diags->arena, "architecture:%s", name);
-    return refuse(diags, option, name, "the id of a change, as assess --list shows them",
-                  cs_is_one_of(way, ways, CS_LEN(ways)) ? way : cs_nearest(name, names, count));
+    const char *nearest = cs_is_one_of(way, ways, CS_LEN(ways)) ? way
+                                                                : cs_nearest(name, names, count);
+    const char *dash = strrchr(name, '-');
+    if (nearest == NULL && dash != NULL) { /* an id guessed from a title: "second-link" */
+        nearest = cs_nearest(dash + 1, names, count);
+    }
+    return refuse(diags, option, name, "the id of a change, as assess --list shows them", nearest);
 }
 
 /* ---- Prices ---- */

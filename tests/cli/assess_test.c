@@ -187,8 +187,8 @@ Test(assess, only_the_terminal_has_ids_of_prices)
 {
     expect(DESIGN ASSESS
            "--target App=99.992% --budget 3000 --width 900 --report r.md >s; "
-           "grep -c 'may not fit' s r.md; grep -l 'may not fit.*switch:Public' s r.md",
-           0, "s:1\nr.md:1\ns\n");
+           "grep -c 'may not fit' s r.md; grep -c 'may not fit.*switch:Public' s r.md | xargs",
+           0, "s:1\nr.md:1\ns:1 r.md:0\n");
 }
 
 /* A standby helps recording alone, and a controller log-in alone. */
@@ -220,8 +220,8 @@ Test(assess, a_step_that_only_an_outage_limit_needs_says_so)
 Test(assess, the_uncertainty_of_few_years_adds_no_step)
 {
     expect(DESIGN "for y in 20 100 1000; do @ assess d.json --years $y --forbid node --target "
-                  "App=99.99% --json | jq -c '[.steps[].changes[]]'; done | uniq",
-           0, "[\"monitoring\"]\n");
+                  "App=99.99% --json | jq -r '.steps[].changes[]'; done | xargs echo steps:",
+           0, "steps: monitoring monitoring monitoring\n");
 }
 
 Test(assess, the_document_has_the_proposed_design_and_every_option_and_omits_nothing)
@@ -494,6 +494,7 @@ Test(assess, invalid_input_is_refused_before_the_search_and_writes_nothing)
         {"--test-plan t.svg", 2, "--test-plan \"t.svg\": unknown format"},
         {"--list", 2, "--report cannot be used with --list"},
         {"--forbid mirrror", 2, "Did you mean \"mirror\"?"},
+        {"--price second-link=900", 2, "Did you mean \"link\"?"},
         {"--budget much", 2, "--budget"},
         {"--price node", 2, "an id and an amount"},
         {"--try 'More: Nodez=1'", 2, "Nodez"},
