@@ -353,13 +353,13 @@ static struct cs_found_way *cheapest_left(const struct finding *f, const bool *i
 }
 
 /* How many faults `lean` has fewer than `way`. A narrower interval around a longer downtime is
- * luck, for which nobody should pay unless it settles the targets. */
+ * luck, for which nobody should pay. */
 static int gain_over(const struct cs_goals *goals, const struct cs_way *lean,
                      const struct cs_way *way)
 {
-    const struct cs_way_score score = cs_score_of(goals, way->standings);
-    int gain = score.faults - cs_score_of(goals, lean->standings).faults;
-    for (size_t g = 0; !score.is_settled && g < goals->count; g++) {
+    int gain = cs_score_of(goals, way->standings).faults -
+               cs_score_of(goals, lean->standings).faults;
+    for (size_t g = 0; g < goals->count; g++) {
         const struct cs_goal_standing *own = &lean->standings[g], *other = &way->standings[g];
         if (goals->tests[g] == CS_TEST_YEARS && own->result == CS_TARGET_UNDECIDED &&
             other->result == CS_TARGET_MET && own->value.value <= other->value.value) {
