@@ -37,6 +37,24 @@ export function fitsCount(calculated, counted, years) {
         root(counted) <= root(calculated * (1 + FREQUENCY_ERROR)) + WIDENED;
 }
 
+/**
+ * The same for outages beyond a limit. A campaign also counts those of overlapping failures, so it
+ * may exceed the frequency of single ones by that of the pairs in weak-points.
+ * @param {number} calculated a year
+ * @param {number} counted a year
+ * @param {number} years of the campaign
+ * @param {{ weakPointsWithPairs: () => Json }} design
+ * @param {string} subject
+ */
+export function fitsLongOutages(calculated, counted, years, design, subject) {
+    const overlaps = () => /** @type {Json[]} */ (design.weakPointsWithPairs().findings)
+        .filter(row => row.kind === 'pair' &&
+            row.outages.some((/** @type {Json} */ { service }) => subjectOf(service) === subject))
+        .reduce((sum, row) => sum + (row.perYear ?? 0), 0);
+    return fitsCount(calculated, counted, years) ||
+        (counted > calculated && fitsCount(Math.min(counted, calculated + overlaps()), counted, years));
+}
+
 /** @param {number} perYear */
 export const often = perYear => `${perYear.toPrecision(3)} times a year`;
 

@@ -2,7 +2,8 @@
 // compatible figure. The two agree on how often a limit is exceeded, and `compare` agrees with `campaign`.
 import { LONG_YEARS, SHORT_YEARS } from '../design.mjs';
 import {
-    agree, anyRecorder, downtimeOf, fitsCount, missesOf, noise, often, range, subjectOf, targetOf, time,
+    agree, anyRecorder, downtimeOf, fitsLongOutages, missesOf, noise, often, range, subjectOf, targetOf,
+    time,
 } from '../figures.mjs';
 import { improved } from '../variants.mjs';
 
@@ -104,8 +105,9 @@ function limitsExceededAsOften({ design, targets }, expect) {
     for (const { subject, limit } of targets.filter(({ kind }) => kind === 'outage')) {
         const [weakPoints, campaign] = [design.weakPoints(), design.campaign(LONG_YEARS)];
         const [printed, found] = [missesOf(weakPoints, subject), targetOf(campaign, subject).longerYear];
-        expect(fitsCount(printed, found, campaign.years), `${subject} exceeds ${limit} ${often(printed)} ` +
-            `in weak-points, ${often(found)} in campaign`, weakPoints, campaign);
+        expect(fitsLongOutages(printed, found, campaign.years, design, subject),
+            `${subject} exceeds ${limit} ${often(printed)} in weak-points, ${often(found)} in campaign`,
+            weakPoints, campaign);
     }
 }
 

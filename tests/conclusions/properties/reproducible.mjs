@@ -1,7 +1,8 @@
 // `run` or `campaign` on the design in question confirms each printed figure.
 import { LONG_YEARS, SHORT_YEARS } from '../design.mjs';
 import {
-    agree, downtimeOf, fitsCount, often, range, serviceIn, subjectOf, targetOf, time, valuesOf,
+    agree, downtimeOf, fitsCount, fitsLongOutages, often, range, serviceIn, subjectOf, targetOf, time,
+    valuesOf,
 } from '../figures.mjs';
 import { argumentsOf } from '../program.mjs';
 import { assessed, improved } from '../variants.mjs';
@@ -67,14 +68,16 @@ function downtimeOfSteps(sample, expect) {
  */
 function confirmMisses(sample, kind, member, expect) {
     const [assessment, saved] = [assessed(sample), improved(sample)];
-    const states = [[assessment.before, sample.design.campaign(LONG_YEARS)],
-        ...saved ? [[assessment.after, saved.campaign]] : []];
-    for (const [state, campaign] of states) {
+    const states = [[assessment.before, sample.design.campaign(LONG_YEARS), sample.design],
+        ...saved ? [[assessment.after, saved.campaign, saved.design]] : []];
+    for (const [state, campaign, design] of states) {
         for (const [i, target] of assessment.givenTargets.entries()) {
             if (target.kind === kind) {
                 const printed = state.givenTargets[i].missesPerYear ?? 0;
-                const found = targetOf(campaign, subjectOf(target.service))[member];
-                expect(fitsCount(printed, found, campaign.years),
+                const subject = subjectOf(target.service);
+                const found = targetOf(campaign, subject)[member];
+                expect(kind === 'outage' ? fitsLongOutages(printed, found, campaign.years, design, subject)
+                    : fitsCount(printed, found, campaign.years),
                     `${target.service} with [${state.changes}] exceeds ${target.text} ${often(printed)} ` +
                     `in assess, ${often(found)} in campaign`, assessment, campaign);
             }
