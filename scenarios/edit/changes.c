@@ -38,10 +38,32 @@ static const char *selector_of(struct cs_arena *arena, const cJSON *list, const 
     return is_found ? name : cs_arena_printf(arena, "%d", number);
 }
 
+/* Whether a path can name each of its members. */
+static bool has_plain_names(const cJSON *object)
+{
+    bool has = cJSON_IsObject(object);
+    for (const cJSON *it = has ? object->child : NULL; it != NULL; it = it->next) {
+        has = has && strpbrk(it->string, ".[]=") == NULL;
+    }
+    return has;
+}
+
+/* Whether the list has only grown, and each element kept its name, by which paths select it. */
+static bool keeps_elements(const cJSON *before, const cJSON *after)
+{
+    bool keeps = cJSON_IsArray(before) && cJSON_IsArray(after);
+    const cJSON *it = keeps ? after->child : NULL;
+    for (const cJSON *was = keeps ? before->child : NULL; keeps && was != NULL; was = was->next) {
+        keeps = it != NULL && strcmp(name_of(was), name_of(it)) == 0;
+        it = keeps ? it->next : NULL;
+    }
+    return keeps;
+}
+
 static void compare(struct difference *d, const char *path, const cJSON *before, const cJSON *after)
 {
     const char *point = path[0] == '\0' ? "" : ".";
-    if (cJSON_IsObject(before) && cJSON_IsObject(after)) {
+    if (path[0] == '\0' || (has_plain_names(before) && has_plain_names(after))) {
         for (const cJSON *it = before->child; it != NULL; it = it->next) {
             if (cs_json_member(after, it->string) == NULL) {
                 note(d, cs_arena_printf(d->arena, "%s%s%s", path, point, it->string), NULL);
@@ -53,8 +75,7 @@ static void compare(struct difference *d, const char *path, const cJSON *before,
                 compare(d, cs_arena_printf(d->arena, "%s%s%s", path, point, it->string), was, it);
             }
         }
-    } else if (cJSON_IsArray(before) && cJSON_IsArray(after) &&
-               cJSON_GetArraySize(before) <= cJSON_GetArraySize(after)) {
+    } else if (keeps_elements(before, after)) {
         const cJSON *was = before->child;
         for (const cJSON *it = after->child; it != NULL; it = it->next) {
             if (!cJSON_Compare(was, it, true)) {

@@ -10,9 +10,13 @@
 
 /* ---- slots.c: where servers go in a design that exists ---- */
 
-/* Sets the domain, and a slot for each server that can run the Management Server, or for each node.
- * If there is one, a new second one is as far from it as the design's places allow. A node's
- * network is that on which `role` has an address; CS_NONE stands for the Management Server's. */
+/* Whether the design has SQL Server on a computer, and neither a cluster nor XProtect. */
+bool cs_is_lone_sql_server(const struct cs_design *design);
+
+/* Sets the domain, and a slot for each server that can run the Management Server, for a lone SQL
+ * Server, or for each node. If there is one, a new second one is as far from it as the design's
+ * places allow. A node's network is that on which `role` has an address; CS_NONE stands for the
+ * Management Server's. */
 void cs_edit_find_slots(struct cs_edit *edit, int role);
 
 /* Moves the second slot into the subnet of the first. Returns whether it was in another. */

@@ -1,6 +1,7 @@
 /* Chooses where servers stand: where the original has its own, and else as far apart as its places
  * allow. */
 #include "models/cluster/nodes.h"
+#include "models/sql/hosting.h"
 #include "scenarios/edit/parts.h"
 
 static const char *place_name(const struct cs_design *design, int domain)
@@ -103,7 +104,7 @@ bool cs_has_backups(const struct cs_design *design, int machine)
 static bool is_partner(const struct cs_design *design, int machine)
 {
     return machine < design->n_nodes
-               ? cs_management_computer(design) == CS_NONE
+               ? !design->lacks_cluster && cs_management_computer(design) == CS_NONE
                : cs_pair_node_on(design, machine - design->n_nodes) != CS_NONE;
 }
 
@@ -166,10 +167,17 @@ static void add_slot(struct cs_edit *edit, int machine, int role)
     edit->slots[edit->n_slots++] = slot;
 }
 
+bool cs_is_lone_sql_server(const struct cs_design *design)
+{
+    return design->lacks_cluster && design->n_components == 0 && cs_sql_computer(design) != CS_NONE;
+}
+
 void cs_edit_find_slots(struct cs_edit *edit, int role)
 {
     const struct cs_design *design = edit->from;
-    const int computer = role == CS_NONE ? cs_management_computer(design) : CS_NONE;
+    const int computer = role != CS_NONE                 ? CS_NONE
+                         : cs_is_lone_sql_server(design) ? cs_sql_computer(design)
+                                                         : cs_management_computer(design);
     const int first = computer == CS_NONE ? 0 : design->n_nodes + computer;
     const int second = farthest(design, first, 0, CS_DOMAIN_TYPES, is_partner);
     edit->domain = computer == CS_NONE ? design->domain : design->computers[computer].domain;

@@ -36,8 +36,7 @@ void cs_edit_open(struct cs_edit *edit, struct cs_arena *arena, const struct cs_
 /* Frees the trees. */
 void cs_edit_close(struct cs_edit *edit);
 
-/* The changes, as --set takes them, that turn the original into the edited tree. The names of
- * changed members must be those of the schema. */
+/* The changes, as --set takes them, that turn the original into the edited tree. */
 struct cs_changes cs_edit_changes(const struct cs_edit *edit);
 
 /* ---- Values ----

@@ -217,15 +217,19 @@ bool cs_is_forbidden(const struct cs_design *design, const char *id)
     return is;
 }
 
+bool cs_is_part_of_candidate(const char *name, const struct cs_candidate *candidate)
+{
+    bool is = candidate->includes != NULL && cs_covers_remedy(name, candidate->includes);
+    for (int i = 0; i < candidate->n_parts; i++) {
+        is = is || cs_covers_remedy(name, candidate->parts[i]);
+    }
+    return is;
+}
+
 bool cs_prohibition_covers(const char *name, const struct cs_candidate *candidate)
 {
     bool buys_standbys = candidate->remedy == CS_R_HOT_STANDBY && candidate->purchases > 0;
-    bool buys_it = false;
-    for (int i = 0; i < candidate->n_parts; i++) {
-        buys_it = buys_it || cs_covers_remedy(name, cs_remedies[candidate->parts[i]].id);
-    }
-    return buys_it || cs_covers_remedy(name, candidate->id) ||
-           (candidate->includes != NULL && cs_covers_remedy(name, candidate->includes)) ||
+    return cs_covers_remedy(name, candidate->id) || cs_is_part_of_candidate(name, candidate) ||
            (buys_standbys && cs_covers_remedy(name, cs_remedies[CS_R_STANDBY].id));
 }
 

@@ -34,6 +34,8 @@ struct cs_advice_words {
     const char *where;       /* follows the title: "in Room B"; NULL: nothing does */
 };
 
+enum { CS_CANDIDATE_PARTS = 8 };
+
 /* A change that may help. */
 struct cs_candidate {
     enum cs_remedy_id remedy;
@@ -42,9 +44,9 @@ struct cs_candidate {
     int purchases;      /* things to buy */
     /* The id of another remedy that it makes, too; NULL. Its price and prohibition count. */
     const char *includes;
-    /* Its price unless it has one of its own: the sum of these purchases. Their prohibitions count.
-     */
-    enum cs_remedy_id parts[3];
+    /* The ids of single purchases, whose sum is its price unless it has one of its own. Their
+     * prohibitions count. */
+    const char *parts[CS_CANDIDATE_PARTS];
     int n_parts;
     /* What found it in the design, and at which place; NULL: it has another reason. */
     bool (*finder)(const struct cs_evidence *e, int place, struct cs_candidate *c);
@@ -81,6 +83,9 @@ bool cs_is_assessed(const struct cs_evidence *evidence, enum cs_remedy_id remedy
 
 /* Whether the design forbids the remedy with this id. */
 bool cs_is_forbidden(const struct cs_design *design, const char *id);
+
+/* Whether the id or family `name` is among the candidate's parts, or is what it includes. */
+bool cs_is_part_of_candidate(const char *name, const struct cs_candidate *candidate);
 
 /* Whether a prohibition of `name` applies to the candidate, or to what that includes or buys. */
 bool cs_prohibition_covers(const char *name, const struct cs_candidate *candidate);

@@ -93,6 +93,9 @@ cs_design_finder cs_propose_group_members, cs_propose_logins, cs_propose_data_mo
 cs_design_finder cs_propose_pair_default, cs_propose_pair_heartbeat, cs_propose_checker,
     cs_propose_other_checker, cs_propose_pair_sql;
 
+/* power.c */
+cs_design_finder cs_propose_backup_power;
+
 /* sql_cluster.c */
 cs_design_finder cs_propose_sql_cluster;
 

@@ -445,7 +445,7 @@ bool cs_propose_nodes_apart(const struct cs_evidence *e, int place, struct cs_ca
     cs_candidate_set(e->arena, c, cs_domain_beside(e, domain, &other, c), "%s[%s].FaultDomain",
                      design->pair.present ? "Computers" : "Nodes", c->words.name);
     if (other == CS_NONE && design->infrastructure.domains[domain].type == CS_DOMAIN_HOST) {
-        c->parts[c->n_parts++] = CS_R_NODE; /* a new host is a server */
+        c->parts[c->n_parts++] = cs_remedies[CS_R_NODE].id; /* a new host is a server */
     }
     return true;
 }

@@ -135,12 +135,12 @@ bool cs_propose_virtual_machine(const struct cs_evidence *e, int place, struct c
     (void)cs_edit_join_subnets(&edit);
     cs_edit_virtualize(&edit);
     c->includes = cs_remedies[CS_R_HYPERVISOR_HA].id;
-    c->parts[c->n_parts++] = CS_R_NODE;
-    c->parts[c->n_parts++] = CS_R_SHARED_STORAGE;
+    c->parts[c->n_parts++] = cs_remedies[CS_R_NODE].id;
+    c->parts[c->n_parts++] = cs_remedies[CS_R_SHARED_STORAGE].id;
     c->words.name = slots[0].name;
     c->words.where = cs_where(e, slots[0].place_index);
     if (slots[0].place != slots[1].place) {
-        c->parts[c->n_parts++] = CS_R_MIRROR;
+        c->parts[c->n_parts++] = cs_remedies[CS_R_MIRROR].id;
         c->words.where = cs_advice_text(
             e->arena, CS_T_ADVICE_IN_BOTH,
             &(struct cs_advice_words){.name = slots[0].place, .other = slots[1].place});

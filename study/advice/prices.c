@@ -126,14 +126,16 @@ struct cs_quote cs_quote_of(const struct cs_design *design, const struct cs_chan
     }
     quote.cents = cents_of(quote.own, &part) + cents_of(quote.included, &part);
     struct cs_quote sum = quote;
+    part.purchases = 1;
     for (int i = 0; quote.own == NULL && i < candidate->n_parts; i++) {
-        sum.own = cost_by_id(design, given, count, cs_remedies[candidate->parts[i]].id);
+        sum.own = cost_by_id(design, given, count, candidate->parts[i]);
         sum.cents += cents_of(sum.own, &part);
         if (sum.own == NULL) {
             return quote;
         }
     }
-    if (quote.own == NULL && candidate->remedy == CS_R_VIRTUAL_MACHINE && design->wishes.is_owned) {
+    const bool rebuilds = candidate->n_parts > 1;
+    if (quote.own == NULL && rebuilds && design->wishes.is_owned) {
         const char *migration = cs_remedies[CS_R_ARCHITECTURE].id;
         sum.cents += cents_of(cost_by_id(design, given, count, migration), &part);
     }
@@ -148,7 +150,7 @@ const struct cs_change_cost *cs_quote_currency(struct cs_quote quote,
 
 const char *cs_bought_with(const struct cs_candidate *candidate, struct cs_quote quote)
 {
-    const enum cs_remedy_id goods = candidate->n_parts == 1 ? candidate->parts[0]
+    const enum cs_remedy_id goods = candidate->n_parts == 1 ? cs_remedy_find(candidate->parts[0])
                                                             : goods_of(candidate->remedy);
     if (goods == candidate->remedy ||
         (quote.own != NULL && cs_remedy_find(quote.own->change) != goods)) {

@@ -4,6 +4,7 @@
 #include "models/actions/hazards.h"
 #include "models/sql/hosting.h"
 #include "study/advice/finders.h"
+#include "study/architectures/purchases.h"
 
 /* What the design says of SQL Server's failures on its computer doesn't fit a clustered instance.
  * The computer stays, as it may have other uses. */
@@ -27,16 +28,39 @@ static void drop_failures(const struct cs_evidence *e, struct cs_candidate *c)
     }
 }
 
+/* It is built and priced like the architecture "cluster" of XProtect. */
+static bool propose_new_cluster(const struct cs_evidence *e, struct cs_candidate *c)
+{
+    const struct cs_design *design = e->scenario->design;
+    struct cs_edit edit;
+    cs_edit_open(&edit, e->arena, e->source, e->made, design);
+    const struct cs_built_way built = cs_way_cluster_sql(&edit);
+    if (!cs_end_edit(&edit, c) || built.design == NULL) {
+        return false;
+    }
+    c->drawback = CS_T_ADVICE_SQL_NEW_CLUSTER_BUT;
+    c->words.value = cs_list_parts(e->arena, built.design, design, c);
+    c->words.other = built.way.notes == NULL ? ""
+                                             : cs_arena_printf(e->arena, " %s", built.way.notes);
+    return true;
+}
+
 /* Not for a run: its failure of the computer would no longer hit SQL Server. A weak point is
  * replayed on the node that runs it (cs_same_fault). */
 bool cs_propose_sql_cluster(const struct cs_evidence *e, int place, struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
     const struct cs_sql *sql = &design->sql;
-    int manager = cs_first_component(design, CS_C_MANAGEMENT_SERVER);
     if (place > 0 || (e->story != NULL && !e->is_example) || cs_sql_computer(design) == CS_NONE ||
-        design->n_nodes < 2 || design->n_networks == 0 || sql->edition == CS_EDITION_EXPRESS ||
-        manager == CS_NONE || design->components[manager].resource == CS_NONE) {
+        design->n_networks == 0) {
+        return false;
+    }
+    c->words.name = design->computers[cs_sql_computer(design)].name;
+    if (cs_is_lone_sql_server(design)) {
+        return e->story == NULL && propose_new_cluster(e, c);
+    }
+    if (design->n_nodes < 2 || sql->edition == CS_EDITION_EXPRESS ||
+        cs_management_computer(design) != CS_NONE) {
         return false;
     }
     struct cs_edit edit;
@@ -45,8 +69,10 @@ bool cs_propose_sql_cluster(const struct cs_evidence *e, int place, struct cs_ca
         cs_edit_array(&edit, edit.slots[0].place);
     }
     cs_edit_sql_instance(&edit, cs_edit_sql_role(&edit, true), true);
+    if (!design->unknown[CS_UNKNOWN_ACCOUNTS]) {
+        cs_edit_accounts(&edit);
+    }
     (void)cs_end_edit(&edit, c);
     drop_failures(e, c);
-    c->words.name = design->computers[cs_sql_computer(design)].name;
     return true;
 }

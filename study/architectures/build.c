@@ -94,13 +94,9 @@ static bool keeps_cluster(const struct cs_design *design, enum cs_way_id way)
     return keeps;
 }
 
-static void convert(struct cs_sketch *sketch)
+static void replace_servers(struct cs_sketch *sketch)
 {
     struct cs_edit *edit = sketch->edit;
-    const struct cs_language *language = cs_advice_language();
-    cs_edit_set(edit, edit->root, "'Title':'','Description':''"); /* they reserve no name */
-    cs_edit_remove(edit->root, "Imported");
-    cs_edit_remove(cs_json_member(edit->root, "Assessment"), "Try");
     cs_sketch_place_servers(sketch);
     cs_sketch_release_sql(sketch);
     if (!sketch->keeps_cluster) {
@@ -108,15 +104,35 @@ static void convert(struct cs_sketch *sketch)
     }
     cs_sketch_add_servers(sketch);
     cs_sketch_remove_unused(sketch);
-    cs_edit_set(edit, edit->root, "'Title':$,'Description':$",
-                language->texts[cs_way_types[sketch->way].title],
-                CS_FILLED(edit->arena, language, CS_T_WAYS_DESCRIPTION,
-                          {"name", cs_file_name(edit->from->file)}));
     if (edit->added_place != NULL) {
         cs_sketch_note(sketch, CS_T_WAYS_THIRD_PLACE, edit->added_place);
     }
     cs_sketch_carry_durations(sketch);
     cs_sketch_keep_failures(sketch);
+}
+
+static void convert(struct cs_sketch *sketch)
+{
+    struct cs_edit *edit = sketch->edit;
+    const struct cs_language *language = cs_advice_language();
+    cs_edit_set(edit, edit->root, "'Title':'','Description':''"); /* they reserve no name */
+    cs_edit_remove(edit->root, "Imported");
+    cs_edit_remove(cs_json_member(edit->root, "Assessment"), "Try");
+    replace_servers(sketch);
+    cs_edit_set(edit, edit->root, "'Title':$,'Description':$",
+                language->texts[cs_way_types[sketch->way].title],
+                CS_FILLED(edit->arena, language, CS_T_WAYS_DESCRIPTION,
+                          {"name", cs_file_name(edit->from->file)}));
+}
+
+struct cs_built_way cs_way_cluster_sql(struct cs_edit *edit)
+{
+    CS_ASSERT(cs_is_lone_sql_server(edit->from) && edit->from->n_networks > 0);
+    struct cs_sketch sketch = {edit, CS_WAY_SINGLE, CS_WAY_CLUSTER, false, {0}};
+    replace_servers(&sketch);
+    struct cs_built_way built = cs_sketch_load(&sketch);
+    built.way.notes = sketch.notes.length == 0 ? NULL : cs_text_keep(edit->arena, &sketch.notes);
+    return built;
 }
 
 /* Why the sketch can't have a target of the original; NULL: it can have all. */

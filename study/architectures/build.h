@@ -4,7 +4,7 @@
 #define CS_STUDY_ARCHITECTURES_BUILD_H
 
 #include "models/actions/hazards.h"
-#include "scenarios/reader/source.h"
+#include "scenarios/edit/tree.h"
 #include "study/architectures/result.h"
 
 extern const struct cs_way_type cs_way_types[CS_WAYS];
@@ -23,6 +23,11 @@ struct cs_built_way {
  * and figures. The present one is the design itself. All is the arena's. */
 struct cs_built_way cs_way_build(struct cs_arena *arena, const struct cs_source *source,
                                  enum cs_way_id id);
+
+/* Converts the lone SQL Server of an edit that has just been opened, and has a network, to a
+ * failover cluster instance on two nodes. Only the design, NULL if it doesn't load, and the notes
+ * of the result may be read. */
+struct cs_built_way cs_way_cluster_sql(struct cs_edit *edit);
 
 /* Whether the nodes beyond the second are a plan's, and serve only XProtect and SQL Server. */
 bool cs_has_optional_nodes(const struct cs_design *design);

@@ -20,7 +20,9 @@ static const struct cs_duration *original(const struct cs_sketch *sketch,
 {
     const struct cs_design *design = sketch->edit->from;
     int manager = cs_first_component(design, CS_C_MANAGEMENT_SERVER);
-    int resource = time->is_sql ? cs_sql_resource(design) : design->components[manager].resource;
+    int resource = time->is_sql         ? cs_sql_resource(design)
+                   : manager == CS_NONE ? CS_NONE
+                                        : design->components[manager].resource;
     return resource != CS_NONE ? &design->resources[resource].timings[time->of_resource]
            : sketch->present == CS_WAY_PAIR ? &design->pair.timings[time->of_pair]
                                             : NULL;

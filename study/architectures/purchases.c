@@ -3,6 +3,7 @@
 
 #include "models/sql/hosting.h"
 #include "scenarios/reader/design/costs.h"
+#include "study/advice/finders.h"
 #include "study/advice/prices.h"
 #include "study/advice/trials.h"
 #include "study/architectures/outages.h"
@@ -11,6 +12,7 @@
 
 enum item {
     SERVERS,
+    DISKS, /* for servers that have none yet */
     STORAGE,
     CONTROLLER,
     MIRROR,
@@ -31,6 +33,7 @@ static const struct {
     enum cs_remedy_id remedy;
     enum cs_fixed_text title;
 } items[ITEMS] = {[SERVERS] = {CS_R_NODE, CS_T_BUY_SERVER},
+                  [DISKS] = {CS_R_LOCAL_DISKS, CS_T_BUY_DISKS},
                   [STORAGE] = {CS_R_SHARED_STORAGE, CS_T_BUY_STORAGE},
                   [CONTROLLER] = {CS_R_CONTROLLER, CS_T_BUY_CONTROLLER},
                   [MIRROR] = {CS_R_MIRROR, CS_T_BUY_MIRROR},
@@ -57,10 +60,14 @@ struct equipment {
     int of[ITEMS]; /* numbers; of SQL the enum cs_edition that it needs */
 };
 
+struct servers {
+    int all, guests; /* the latter are on a host that the design describes */
+};
+
 /* The servers of the architecture, and those of the `original` that stay for other duties. */
-static int count_servers(const struct cs_design *design, const struct cs_design *original)
+static struct servers servers_of(const struct cs_design *design, const struct cs_design *original)
 {
-    int count = cs_way_of(design) == CS_WAY_VIRTUAL; /* the spare host */
+    struct servers it = {0};
     for (int i = 0; i < design->n_nodes + design->n_computers; i++) {
         bool counts = cs_is_central_machine(design, i);
         for (int k = 0; i >= design->n_nodes && k < original->n_computers; k++) {
@@ -68,9 +75,21 @@ static int count_servers(const struct cs_design *design, const struct cs_design 
                                 cs_same_name(original->computers[k].name,
                                              design->computers[i - design->n_nodes].name));
         }
-        count += counts;
+        it.all += counts;
+        it.guests += counts && cs_slot_of(design, i, CS_NONE).host != NULL;
     }
-    return count;
+    return it;
+}
+
+/* Hosts, and servers without one. */
+static int count_hardware(const struct cs_design *design, struct servers servers)
+{
+    return servers.all - servers.guests + cs_count_domains(design, CS_DOMAIN_HOST);
+}
+
+static int count_own_disks(const struct cs_design *design, struct servers servers)
+{
+    return servers.all - (design->infrastructure.hypervisor.shared_datastore ? servers.guests : 0);
 }
 
 /* The edition that must be bought. Developer is not for production. */
@@ -118,7 +137,8 @@ static struct equipment equipment_of(const struct cs_design *design,
                                      const struct cs_design *original)
 {
     struct equipment it = {{0}};
-    it.of[SERVERS] = count_servers(design, original);
+    const bool has_spare_host = cs_way_of(design) == CS_WAY_VIRTUAL;
+    it.of[SERVERS] = servers_of(design, original).all + has_spare_host;
     it.of[STORAGE] = design->storage != NULL;
     it.of[CONTROLLER] = design->n_controllers > 1;
     it.of[MIRROR] = design->infrastructure.mirror.present;
@@ -132,6 +152,20 @@ static struct equipment equipment_of(const struct cs_design *design,
     it.of[PAIR_LICENCE] = design->pair.present;
     it.of[SQL] = licence_of(design);
     return it;
+}
+
+/* Where the original exists, a virtual machine that leaves its host needs a server, unless the host
+ * becomes free. One that leaves the datastore needs disks, unless its server is new. */
+static void add_hardware(const struct cs_design *design, const struct cs_design *original,
+                         struct equipment owned, struct equipment *needed)
+{
+    const struct servers now = servers_of(original, original), then = servers_of(design, original);
+    const int least = owned.of[SERVERS] + count_hardware(design, then) -
+                      count_hardware(original, now);
+    needed->of[SERVERS] = least > needed->of[SERVERS] ? least : needed->of[SERVERS];
+    const int bought = needed->of[SERVERS] - owned.of[SERVERS];
+    needed->of[DISKS] = count_own_disks(design, then) - count_own_disks(original, now) -
+                        (bought > 0 ? bought : 0);
 }
 
 static size_t list_purchases(struct cs_arena *arena, struct equipment needed,
@@ -173,6 +207,30 @@ struct cs_candidates cs_ways_catalogue(struct cs_arena *arena)
     return (struct cs_candidates){list, count};
 }
 
+const char *cs_list_parts(struct cs_arena *arena, const struct cs_design *design,
+                          const struct cs_design *original, struct cs_candidate *candidate)
+{
+    const struct equipment owned = equipment_of(original, original);
+    struct equipment needed = equipment_of(design, original);
+    if (original->wishes.is_owned) {
+        add_hardware(design, original, owned, &needed);
+    }
+    struct cs_candidate list[ITEMS];
+    struct cs_text titles = {0};
+    const size_t count = list_purchases(arena, needed, owned, list);
+    for (size_t i = 0; i < count; i++) {
+        cs_text_printf(&titles, "%s%s", i == 0 ? "" : ", ", cs_candidate_title(arena, &list[i]));
+        for (int k = 0; k < list[i].purchases; k++) {
+            CS_ASSERT(candidate->n_parts < CS_CANDIDATE_PARTS);
+            candidate->parts[candidate->n_parts++] = list[i].purchases == 1
+                                                         ? list[i].id
+                                                         : cs_remedies[list[i].remedy].id;
+        }
+    }
+    candidate->purchases = candidate->n_parts;
+    return cs_text_keep(arena, &titles);
+}
+
 void cs_way_quote(struct cs_arena *arena, struct cs_built_way *built, const struct cs_design *base,
                   const struct cs_design *original, const struct cs_upgrade_wishes *wishes)
 {
@@ -181,6 +239,9 @@ void cs_way_quote(struct cs_arena *arena, struct cs_built_way *built, const stru
     const struct equipment present = equipment_of(original, original);
     const struct equipment owned = is_owned ? present : (struct equipment){{[SERVERS] = 1}};
     struct equipment needed = equipment_of(base, original);
+    if (is_owned) {
+        add_hardware(base, original, owned, &needed);
+    }
     /* A higher edition is among the changes. */
     needed.of[SQL] = licence_of(built->design) > needed.of[SQL] ? CS_EDITION_EXPRESS
                                                                 : licence_of(built->design);

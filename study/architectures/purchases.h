@@ -19,6 +19,11 @@ struct cs_changes cs_least_edition(struct cs_arena *arena, const struct cs_sourc
 void cs_way_quote(struct cs_arena *arena, struct cs_built_way *built, const struct cs_design *base,
                   const struct cs_design *original, const struct cs_upgrade_wishes *wishes);
 
+/* Makes the equipment that `design` has beyond the `original` the parts and purchases of the
+ * candidate that builds it. Returns their titles, as a list in the arena. */
+const char *cs_list_parts(struct cs_arena *arena, const struct cs_design *design,
+                          const struct cs_design *original, struct cs_candidate *candidate);
+
 /* For each of `count` designs (1 or more), the purchases and price of the equipment that not all of
  * them have, or that an owned first one lacks. A design without prices has those of the first. The
  * list is the arena's; NULL if no design has such equipment, or prices can't be added up. */

@@ -70,7 +70,7 @@ void cs_sketch_release_sql(struct cs_sketch *sketch)
         }
     }
     int computer = cs_sql_computer(design);
-    if (computer != CS_NONE && computer != cs_management_computer(design) &&
+    if (computer != CS_NONE && design->n_nodes + computer != sketch->edit->slots[0].machine &&
         !cs_pair_has_sql(design)) {
         cs_sketch_note(sketch, CS_T_WAYS_SQL_MOVED, design->computers[computer].name);
         if (!sketch->keeps_cluster || design->witness_host != design->n_nodes + computer + 1) {

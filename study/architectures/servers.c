@@ -189,7 +189,11 @@ static void connect_node(struct cs_edit *edit, struct cs_slot *slot, const struc
     }
     slot->address = slot->address != NULL ? slot->address : cs_edit_address(edit, near, CS_NONE);
     if (slot->address == NULL) {
-        slot->address = cs_arena_printf(edit->arena, "%s11", free_subnet(edit));
+        const char *subnet = free_subnet(edit);
+        slot->address = cs_arena_printf(edit->arena, "%s11", subnet);
+        if (cs_json_member(network, "Gateway") == NULL) {
+            cs_edit_set(edit, network, "'Gateway':$", cs_arena_printf(edit->arena, "%s1", subnet));
+        }
     }
     const char *point = strrchr(slot->address, '.');
     if (cs_json_member(network, "Address") == NULL && point != NULL) {
@@ -219,8 +223,10 @@ static void add_cluster(struct cs_sketch *sketch)
     }
     edit->domain = edit->domain == NULL ? "example.com" : edit->domain;
     cs_edit_cluster(edit, cs_edit_name(edit, "CLUSTER", 0), edit->from->windows);
-    add_manager(sketch, cs_edit_manager_role(edit));
-    cs_sketch_carry_cluster(sketch);
+    if (!cs_is_lone_sql_server(edit->from)) {
+        add_manager(sketch, cs_edit_manager_role(edit));
+        cs_sketch_carry_cluster(sketch);
+    }
 }
 
 /* ---- The witness and SQL Server ---- */
@@ -291,7 +297,7 @@ static cJSON *add_sql_role(struct cs_sketch *sketch, int former)
     struct cs_edit *edit = sketch->edit;
     const struct cs_design *design = edit->from;
     if (former == CS_NONE || !sketch->keeps_cluster) {
-        return cs_edit_sql_role(edit, true);
+        return cs_edit_sql_role(edit, !cs_is_lone_sql_server(design));
     }
     cJSON *role = cs_edit_add(edit, edit->root, "Groups", "{}");
     for (const cJSON *it = cs_edit_named(edit->given, "Groups", design->groups[former].name)->child;

@@ -1,7 +1,6 @@
 /* The remedies that other commands name for a design, and that the search lacks. */
 #include <string.h>
 
-#include "models/sql/hosting.h"
 #include "study/assess/recipes.h"
 
 struct lacking {
@@ -51,15 +50,6 @@ void cs_list_not_tried(const struct cs_evidence *e, struct cs_upgrades *upgrades
                                                       : CS_T_ADVICE_NEEDS_CHANGES,
                            &words));
     }
-    const struct cs_design *design = e->scenario->design;
-    const int computer = cs_sql_computer(design);
-    if (design->lacks_cluster && computer != CS_NONE &&
-        cs_first_component(design, CS_C_MANAGEMENT_SERVER) == CS_NONE) {
-        const struct cs_advice_words words = {.name = design->computers[computer].name,
-                                              .value = "clustersim init design --template sql"};
-        add(&lacking, CS_R_SQL_CLUSTER, cs_advice_text(e->arena, CS_T_ADVICE_SQL_CLUSTER, &words),
-            cs_advice_text(e->arena, CS_T_ADVICE_NEEDS_DESIGN, &words));
-    }
     upgrades->not_tried = lacking.list;
     upgrades->n_not_tried = lacking.count;
 }
@@ -87,6 +77,15 @@ static bool keeps_target_missed(const struct cs_assessment *it, const char *fail
     return false;
 }
 
+static bool has_upgrade(const struct cs_assessment *it, enum cs_remedy_id remedy)
+{
+    bool has = false;
+    for (size_t i = 0; i < it->n_upgrades; i++) {
+        has = has || cs_remedy_find(it->upgrades[i].id) == remedy;
+    }
+    return has;
+}
+
 void cs_add_rarer_failures(struct cs_arena *arena, struct cs_assessment *it)
 {
     static const struct {
@@ -98,7 +97,7 @@ void cs_add_rarer_failures(struct cs_arena *arena, struct cs_assessment *it)
                     {"RackFailure", CS_R_POWER, CS_T_ADVICE_POWER},
                     {"BadUpdate", CS_R_TEST_START, CS_T_ADVICE_TEST_UPDATE}};
     for (size_t i = 0; i < CS_LEN(remedies); i++) {
-        if (!keeps_target_missed(it, remedies[i].failure)) {
+        if (has_upgrade(it, remedies[i].remedy) || !keeps_target_missed(it, remedies[i].failure)) {
             continue;
         }
         const struct cs_advice_words words = {.name = "the software", .value = remedies[i].failure};

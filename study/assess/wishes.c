@@ -321,9 +321,8 @@ static const char *unused_prices(struct cs_arena *arena, const struct cs_design 
         bool is_used = cs_cost_among(given, i < n_given ? i : n_given, &same) != NULL ||
                        (design->xprotect.present && is_of_way);
         for (size_t j = 0; !is_used && j < recipes->count; j++) {
-            const char *part = recipes->of[j].includes;
             is_used = cs_cost_among(cost, 1, &recipes->of[j]) != NULL ||
-                      (part != NULL && cs_covers_remedy(cost->change, part)) ||
+                      cs_is_part_of_candidate(cost->change, &recipes->of[j]) ||
                       cs_cost_of(design, &recipes->of[j]) == cost;
         }
         if (!is_used) {

@@ -415,6 +415,21 @@ Test(architectures, a_way_that_leaves_the_shared_datastore_says_so)
     expect("rm d.json; " CLUSTER COMPARE "--target 'Log in=5m' " OWN_DISKS, 1, "0\n");
 }
 
+#define PAIR_BUYS                                                                                  \
+    "--set Assessment.Owned=true --json | jq -c '.architectures.ways[] | "                         \
+    "select(.id == \"failover-pair\") | [.purchases[].id]'"
+
+Test(architectures, servers_that_leave_a_datastore_buy_disks_or_hardware)
+{
+    expect("@ init design d.json --template xprotect --hosts 2 --hypervisor-ha --storage iscsi "
+           "--target 'Log in=5m' >o; " COMPARE PAIR_BUYS,
+           0, "[\"local-disks:2\",\"failover-licence\",\"architecture:failover-pair\"]");
+    expect(COMPARE "--set 'Computers[BACKUP1].FaultDomain=HOST1' " PAIR_BUYS, 0,
+           "[\"node:2\",\"failover-licence\",\"architecture:failover-pair\"]");
+    expect("rm d.json; " CLUSTER COMPARE "--target 'Log in=5m' " PAIR_BUYS, 0,
+           "[\"failover-licence\",\"architecture:failover-pair\"]");
+}
+
 Test(architectures, a_choice_with_more_downtime_names_its_reason)
 {
     expect("@ init design d.json --template xprotect --sites 2 --routes 2 --control-room A,B "

@@ -568,7 +568,7 @@ Test(first_reading, a_minor_service_with_a_far_longer_outage_has_its_own_row)
 
 #define POWER_CUTS                                                                                 \
     "@ assess d.json --years 50 --target 'SQL Server=99.9%' --set "                                \
-    "'Failures.SitePower.Every=exponential(30d)'" WIDE
+    "'Failures.SitePower={Every: \"exponential(2y)\", Repair: 2d}'" WIDE
 
 Test(first_reading, an_assessment_names_the_remedy_for_a_failure_that_keeps_the_target_missed)
 {
@@ -577,22 +577,6 @@ Test(first_reading, an_assessment_names_the_remedy_for_a_failure_that_keeps_the_
                                              "UPS' s r.md; grep -c -e '--try \"Rarer' s r.md",
            0, "s\nr.md\ns\nr.md\ns:1\nr.md:0\n");
     expect(POWER_CUTS " --try \"$(grep -o 'Rarer: [^\"]*' s)\" | grep -c UPS", 1, "0\n");
-}
-
-#define ONE_SQL_SERVER                                                                             \
-    "jq -n '{Networks: [{Name: \"N\"}], Computers: [{Name: \"S\", Network: \"N\"}], XProtect: "    \
-    "null, "                                                                                       \
-    "SqlServer: {Computer: \"S\", Databases: [{Name: \"D\"}]}, Targets: {D: {Node: \"4h\"}}}' "    \
-    ">d.json; "
-
-Test(first_reading, a_single_sql_server_is_told_of_a_cluster_and_is_not_said_to_have_one)
-{
-    expect(ONE_SQL_SERVER "@ assess d.json --years 10" WIDE, 1,
-           "Run SQL Server as a failover cluster instance, not on S alone");
-    expect("@ weak-points d.json --show 2" WIDE
-           " | grep -o -e 'No other server can take over' -e 'part of "
-           "the cluster'",
-           0, "No other server can take over");
 }
 
 Test(first_reading, a_review_cites_milestone_only_for_xprotect)

@@ -330,3 +330,84 @@ Test(remedies, a_change_says_if_it_adds_downtime_or_helps_only_some_servers)
                 "sed -n 's/about [23]. min/about N min/; s/^Recommendation.*then missed. //p'",
            "One other server stays down. It adds about N min of downtime a year for log-in.\n");
 }
+
+/* ---- One SQL Server ---- */
+
+/* Writes d.json, which `filter` changes. */
+#define ONE_SQL_SERVER(filter)                                                                     \
+    "jq -n '{Networks: [{Name: \"N\"}], Computers: [{Name: \"S\", Network: \"N\"}], "              \
+    "XProtect: null, SqlServer: {Computer: \"S\", Databases: [{Name: \"D\"}]}, "                   \
+    "Targets: {D: {Node: \"4h\"}}} | " filter "' >d.json; "
+#define ASSESS "@ assess d.json --years 100 "
+#define STEPS  "--json | jq -r '[.verdict, .steps[].changes[]] | join(\" \")'"
+
+Test(remedies, a_single_sql_server_gets_a_cluster)
+{
+    expect(ONE_SQL_SERVER(".") ASSESS "--save s.json " STEPS, "reachable sql-cluster\n");
+    expect("@ weak-points s.json --single-only >o; echo $?; @ check s.json --json | " FINDINGS,
+           "0\nCHK-STORAGE-BACKUP-NONE\n");
+    expect(ASSESS "--forbid shared-storage " STEPS, "out of reach\n");
+    expect("@ weak-points d.json --show 2 --width 900 | "
+           "grep -o -e 'No other server can take over' -e 'part of the cluster' | sort -u",
+           "No other server can take over\n");
+}
+
+Test(remedies, a_new_sql_cluster_costs_the_sum_of_its_parts)
+{
+#define PARTS_PRICED                                                                               \
+    ASSESS "--price node=5000 --price shared-storage=900 --price heartbeat-network=80 "            \
+           "--price sql-licence:Standard=4 --width 900 "
+#define SUM "| grep -o -e 'change for [0-9,]*[0-9]' -e 'unused.*' -e 'not used.*'"
+    expect(ONE_SQL_SERVER(".SqlServer.Edition = \"Express\"") PARTS_PRICED SUM,
+           "change for 5,984\n");
+    expect(PARTS_PRICED "--set 'Computers[S].DomainController=true' " SUM, "change for 10,984\n");
+}
+
+Test(remedies, a_new_sql_cluster_spans_the_rooms_and_keeps_the_given_failures)
+{
+    expect(ONE_SQL_SERVER(
+               ".FaultDomains = [{Name: \"A\", Type: \"Room\"}, {Name: \"B\", Type: \"Room\"}] | "
+               ".Computers += [{Name: \"BK\", Network: \"N\", FaultDomain: \"B\"}] | "
+               ".Computers[0].FaultDomain = \"A\" | .Targets.D.Room = \"10m\" | "
+               ".SqlServer.Databases[0] += {BackupInterval: \"1h\", BackupTarget: "
+               "\"\\\\\\\\BK\\\\SQL\"} | "
+               ".Failures[\"Fan v1.2\"] = {Every: \"exponential(3y)\", Repair: \"5h\", "
+               "Do: [{do: \"PowerLoss\", computer: \"S\"}], "
+               "Undo: [{do: \"PowerOn\", computer: \"S\"}]}") ASSESS "--save s.json " STEPS,
+           "reachable sql-cluster\n");
+    expect("jq -c '[.Nodes[].FaultDomain, .Failures[].Do[].node]' s.json", "[\"A\",\"B\",\"S\"]\n");
+}
+
+Test(remedies, a_cluster_without_xprotect_takes_in_a_sql_server)
+{
+    expect("@ init design g.json >o; jq '.Computers += [{Name: \"S\", Network: \"Public\"}] | "
+           ".SqlServer = {Computer: \"S\", Databases: [{Name: \"D\"}]} | "
+           ".Targets = {D: {Node: \"4h\"}}' g.json >d.json; " ASSESS STEPS,
+           "reachable sql-cluster\n");
+}
+
+/* ---- Power ---- */
+
+#define POWER(failures)                                                                            \
+    "@ init design d.json --force --template sql --rooms 2 --target 'SQL Server=99.9%' >o; "       \
+    "jq '.Failures = " failures "' d.json >p.json; mv p.json d.json; "
+#define POWER_IDS LIST "| jq -c '[.changes[].id | select(startswith(\"power\"))]'"
+
+Test(remedies, backup_power_returns_frequent_power_failures_to_the_default)
+{
+    expect(POWER("{SitePower: {Every: \"exponential(30d)\"}}") ASSESS "--save s.json " STEPS,
+           "reachable power\n");
+    expect("jq -c .Failures s.json", "{\"SitePower\":{}}\n");
+    expect(ASSESS "--forbid power --width 900 | grep -o 'Not tried.*UPS\\|out of reach'",
+           "out of reach\n");
+}
+
+Test(remedies, backup_power_is_bought_for_each_place_that_lacks_it)
+{
+    expect(POWER("{SitePower: {Every: \"exponential(2y)\"}}") POWER_IDS, "[]\n");
+    expect(POWER("{\"RoomFailure of Room A\": {Observed: \"200 in 2y\"}}") POWER_IDS,
+           "[\"power\"]\n");
+    expect(POWER("{SitePower: {Every: \"exponential(30d)\"}, \"RoomFailure of Room A\": "
+                 "{Every: \"exponential(30d)\"}}") POWER_IDS,
+           "[\"power:2\"]\n");
+}
