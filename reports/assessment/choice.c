@@ -39,7 +39,9 @@ static const char *say_by_price(const struct cs_assessment_summary *summary, boo
     if (price->unpriced > 0) {
         return cs_doc_fixed(summary->words, CS_T_ASSESS_FEWEST_UNPRICED);
     }
-    return price->cents == 0 ? NULL : say_unpriced(summary, CS_T_ASSESS_AMONG_PRICED, with_hints);
+    return summary->assessment->may_cost_less
+               ? say_unpriced(summary, CS_T_ASSESS_AMONG_PRICED, with_hints)
+               : NULL;
 }
 
 const char *cs_say_choice(const struct cs_assessment_summary *summary, bool with_hints)

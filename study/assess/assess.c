@@ -132,6 +132,7 @@ static void add_search(const struct cs_ends *ends, struct cs_assessment *assessm
     assessment->combinations = 1.0;
     bool *helps = CS_NEW_ARRAY(search->arena, bool, upgrades->count + 1);
     assessment->helps = helps;
+    assessment->may_cost_less = cs_may_cost_less(search->space, ends->after->set);
     for (size_t i = 0; i < upgrades->count; i++) {
         helps[i] = cs_may_help(search->space, search->space->points[0], i);
         if (cs_has_upgrade(search->problem.upgrades, i)) {

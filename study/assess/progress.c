@@ -145,6 +145,32 @@ bool cs_may_help(const struct cs_space *space, const struct cs_point *point, siz
     return false;
 }
 
+/* Whether a goal stays missed even if each other upgrade has the greatest gain that was seen. */
+static bool is_indispensable(const struct cs_space *space, size_t upgrade)
+{
+    for (size_t g = 0; g < space->problem.n_goals; g++) {
+        double least = space->points[0]->values[g];
+        for (size_t i = 0; i < CS_UPGRADES_MAX; i++) {
+            least -= i == upgrade ? 0.0 : space->effects[g].of[i].gain;
+        }
+        if (cs_is_clearly_less(space->problem.limits[g], least)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool cs_may_cost_less(const struct cs_space *space, cs_upgrade_set set)
+{
+    for (; set != 0; set &= set - 1) {
+        const size_t upgrade = cs_first_upgrade(set);
+        if (cs_space_cents(space, cs_only(upgrade)) > 0 && !is_indispensable(space, upgrade)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool cs_may_hinder(const struct cs_space *space, const struct cs_point *point, size_t upgrade)
 {
     for (size_t g = 0; g < space->problem.n_goals; g++) {

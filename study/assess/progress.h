@@ -39,4 +39,7 @@ bool cs_has_advantage(const struct cs_space *space, const struct cs_point *one,
 bool cs_may_help(const struct cs_space *space, const struct cs_point *point, size_t upgrade);
 bool cs_may_hinder(const struct cs_space *space, const struct cs_point *point, size_t upgrade);
 
+/* Whether other upgrades might meet the goals without one of the set that has a price. */
+bool cs_may_cost_less(const struct cs_space *space, cs_upgrade_set set);
+
 #endif

@@ -136,7 +136,8 @@ struct cs_assessment {
     size_t n_service_goals;
     const struct cs_upgrade *upgrades; /* all that were considered */
     size_t n_upgrades;
-    const bool *helps; /* by upgrade: it was seen to help a goal that the design misses */
+    const bool *helps;  /* by upgrade: it was seen to help a goal that the design misses */
+    bool may_cost_less; /* other upgrades might replace a change that has a price */
     const struct cs_not_tried *not_tried; /* beside the upgrades that are excluded */
     size_t n_not_tried;
     const char *unused_prices; /* a sentence about prices that no upgrade has; NULL: none */

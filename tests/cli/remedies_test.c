@@ -411,3 +411,15 @@ Test(remedies, backup_power_is_bought_for_each_place_that_lacks_it)
                  "{Every: \"exponential(30d)\"}}") POWER_IDS,
            "[\"power:2\"]\n");
 }
+
+#define CHEAPER "--width 900 | grep -c 'Purchases without a price may be cheaper: .*(mirror)'"
+
+Test(remedies, a_purchase_without_a_price_is_named_only_if_it_could_replace_one_with)
+{
+    expect("@ init design d.json --template sql --target 'SQL Server=99.975%' >o; " ASSESS
+           "--price controller=6000 " CHEAPER,
+           "1\n");
+    expect(ASSESS "--target 'SQL Server=99.9%' --price power=3000 "
+                  "--set 'Failures.SitePower.Every=exponential(30d)' " CHEAPER,
+           "0\n");
+}
