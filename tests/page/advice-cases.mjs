@@ -169,6 +169,7 @@ const NOT_FOR_RUNS = [
     'BACKUPS_APART',
     'NODE',
     'EDGE_STORAGE',
+    'POWER',
 ];
 export const KINDS = [...new Set([...readFileSync('study/advice/advice.def', 'utf8')
     .matchAll(/^(?!YEARS|NAMED)[A-Z]+\((\w+),/gm)].map(([, name]) => name))]
