@@ -16,6 +16,19 @@ const ROWS = 8;
 const MOST_PAIRS = 5000; // more take too long
 
 /**
+ * An assessment gives the downtime of the machine that has most. A campaign's subject is the one
+ * that exceeds a limit most often, which may be another.
+ * @param {Json} campaign
+ * @param {string} id
+ */
+function mostDowntimeOf(campaign, id) {
+    return /** @type {Json[]} */ (campaign.services).filter(service => service.id.startsWith(`${id}, `))
+        .map(service => service.downtimeYear_us)
+        .reduce((most, own) => (own.value > most.value && !agree(own, most) ? own : most),
+            downtimeOf(campaign, id));
+}
+
+/**
  * @param {Json} assessment
  * @param {Json} state its `before`, its `after` or a step
  * @param {Json} campaign
@@ -29,7 +42,7 @@ function confirm(assessment, state, campaign, expect) {
         }
     }
     for (const [id, printed] of figures) {
-        const found = downtimeOf(campaign, id);
+        const found = mostDowntimeOf(campaign, id);
         expect(agree(printed, found), `${id} with [${state.changes}]: assess has ${range(printed)}, ` +
             `campaign ${range(found)}`, assessment, campaign);
     }
