@@ -157,6 +157,8 @@ check(conclusions/lucky-draft conclusions COST 40
       RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 8063 --only any-start)
 check(conclusions/lucky-plan conclusions COST 40
       RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 11008 --only any-start)
+check(conclusions/undecided-plan conclusions COST 40
+      RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 13066 --only architectures)
 check(conclusions/swapped-pair conclusions COST 20
       RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 8044 --only architectures)
 check(conclusions/inputs conclusions+ci COST 10

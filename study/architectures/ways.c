@@ -148,16 +148,19 @@ static bool hangs_on_price(const struct cs_way *way, struct cs_price price,
 }
 
 /* The fewest faults of a screened design: its downtime is assumed to be at most a tenth too high.
- */
-static int hoped_faults(const struct cs_goals *goals, const struct cs_combination *hope)
+ * Years that are too few to decide a goal for `other` may be too few for it as well. */
+static int hoped_faults(const struct cs_goals *goals, const struct cs_combination *hope,
+                        const struct cs_way *other)
 {
     int faults = 0;
     for (size_t g = 0; hope != NULL && g < goals->count; g++) {
         const struct cs_goal_standing *it = &hope->standings[g];
-        bool misses = goals->tests[g] == CS_TEST_YEARS
-                          ? it->value.value > 1.1 * (double)goals->list[g].allowed
-                          : it->result == CS_TARGET_MISSED;
-        faults += misses ? CS_FAULT_MISSED : 0;
+        if (goals->tests[g] != CS_TEST_YEARS) {
+            faults += it->result == CS_TARGET_MISSED ? CS_FAULT_MISSED : 0;
+        } else if (it->value.value > 1.1 * (double)goals->list[g].allowed) {
+            faults += other->standings[g].result == CS_TARGET_UNDECIDED ? CS_FAULT_UNDECIDED
+                                                                        : CS_FAULT_MISSED;
+        }
     }
     return faults;
 }
@@ -170,7 +173,6 @@ static bool has_chance(const struct finding *f, const struct cs_found_way *it,
     const struct cs_price price = hope == NULL ? it->base
                                                : cs_prices_add(f->arena, it->base, hope->price);
     const struct cs_price estimate = estimate_of(f, price);
-    const int faults = hoped_faults(f->goals, hope);
     bool can_win = !way->is_over_budget;
     bool can_be_named = true;
     for (const struct cs_found_way *at = f->ways->found; at < f->ways->found + f->ways->count;
@@ -180,6 +182,7 @@ static bool has_chance(const struct finding *f, const struct cs_found_way *it,
         }
         const struct cs_way *other = &at->built.way;
         const struct cs_way_score score = cs_score_of(f->goals, other->standings);
+        const int faults = hoped_faults(f->goals, hope, other);
         const bool is_no_better = faults > score.faults ||
                                   (faults == score.faults && score.is_settled);
         if (!other->is_over_budget) {
