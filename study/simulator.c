@@ -37,8 +37,13 @@ static void add_outage(struct cs_downtime *downtime, cs_time from, cs_time to)
     downtime->from = downtime->total > 0 && from == downtime->to ? downtime->from : from;
     downtime->to = to;
     downtime->total += to - from;
-    if (to - downtime->from > downtime->longest) {
-        downtime->longest = to - downtime->from;
+    const cs_time length = to - downtime->from;
+    const bool was_longest = from - downtime->from == downtime->longest;
+    if (length > downtime->longest) {
+        downtime->second = was_longest ? downtime->second : downtime->longest;
+        downtime->longest = length;
+    } else if (!was_longest && length > downtime->second) {
+        downtime->second = length;
     }
 }
 

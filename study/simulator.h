@@ -10,6 +10,7 @@
 /* The outages of one service so far; microseconds. */
 struct cs_downtime {
     cs_time total, longest;
+    cs_time second;    /* the second longest */
     cs_time from, to;  /* of the last outage */
     bool lasts;        /* it is unavailable now */
     cs_task_set tasks; /* that an operator did during those that are over */

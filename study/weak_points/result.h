@@ -89,7 +89,8 @@ struct cs_weak_outage {
     size_t servers;       /* of its subject that the replay interrupts; if it lasts: for good */
     enum cs_recovery recovery;
     /* Of the times that the failure happens, 0 to 1: those in which it interrupts the service;
-     * does so for good; does so beyond the limit when it is repaired as in a campaign. */
+     * does so for good; does so beyond the limit when it is repaired as in a campaign, where
+     * a second outage counts again (up to 2). */
     double share, lasting_share, missed_share;
     cs_time at_most;   /* of one that meets a limit: the longest, with its repair if it lasts */
     cs_task_set tasks; /* of an operator, which end it by then */

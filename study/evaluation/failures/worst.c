@@ -21,6 +21,7 @@ struct tally {
     /* Numbers of runs: with an outage; with one that lasts; with one beyond the limit; both. */
     uint32_t out, lasting, too_long, lasting_too_long;
     uint32_t helped;   /* of `too_long`: those that an operator ends in time */
+    uint32_t twice;    /* with the repair: those with a second outage beyond the limit */
     double passing;    /* the sum of the downtime in the runs in which it doesn't last */
     double mean;       /* downtime with the repair; below 0: no repair ends it */
     cs_time repaired;  /* as `longest` of struct cs_repaired; CS_TIME_MAX: unknown */
@@ -345,6 +346,25 @@ static void find_helped_costs(const struct trying *t, const struct trial *trial)
     }
 }
 
+/* A campaign counts outages, and a failure may cause two, as with failback. `repair` is that of the
+ * present run. Half the limit in one run is assumed to be worth repeating it. */
+static void count_second_outages(const struct trying *t, const struct trial *trial, cs_time repair)
+{
+    const size_t services = t->search->n_services;
+    bool matters = false;
+    for (size_t s = 0; s < services; s++) {
+        matters |= trial->tallies[s].too_long > 0 &&
+                   downtime_of(t, s).second > t->outages[s].limit / 2;
+    }
+    for (uint32_t run = 0; matters && run < trial->runs; run++) {
+        cs_run_with_repair(t->simulator, t->single->failure, run,
+                           cs_usual_response(t->search->scenario->design, repair));
+        for (size_t s = 0; s < services; s++) {
+            trial->tallies[s].twice += downtime_of(t, s).second > t->outages[s].limit;
+        }
+    }
+}
+
 static void find_costs(const struct trying *t, struct trial *trial)
 {
     const struct cs_failure *failure = t->single->failure;
@@ -391,6 +411,7 @@ static void find_costs(const struct trying *t, struct trial *trial)
         tally->mean = tally->repaired == CS_TIME_MAX ? -1.0 : tally->mean;
         tally->repaired = tally->lasting > 0 && !alone[s].lasts ? CS_TIME_MAX : tally->repaired;
     }
+    count_second_outages(t, trial, times[count - 1]);
     find_late_costs(t, trial, replication);
     judge_repairs(t, trial, replication);
     for (struct tally *it = trial->tallies; it < trial->tallies + services; it++) {
@@ -455,10 +476,10 @@ static bool misses(const struct tally *tally, cs_time limit)
            (limit > 0 && tally->lasting > 0 && tally->repaired > limit);
 }
 
-/* In how many of the runs the limit is exceeded, if the failure is repaired. */
+/* How often the runs exceed the limit, if the failure is repaired. */
 static double count_misses(const struct tally *tally)
 {
-    return (double)(tally->too_long - tally->helped - tally->lasting_too_long) +
+    return (double)(tally->too_long + tally->twice - tally->helped - tally->lasting_too_long) +
            (double)tally->lasting * (1.0 - tally->in_time);
 }
 

@@ -35,6 +35,17 @@ Test(weak_repairs, a_rare_long_repair_misses_the_limit)
            0, "missed\ntrue");
 }
 
+Test(weak_repairs, failback_exceeds_the_limit_a_second_time)
+{
+    expect("@ init design i.json --template sql >o\n"
+           "for back in 0 1; do jq \".Groups[0] += {PreferredOwners: [\\\"N1\\\"], "
+           "AutoFailbackType: $back}\" i.json >d.json\n"
+           "@ weak-points d.json --single-only --target 'SQL Server=node 5s' --json; done |\n"
+           "jq -s 'map(.verdicts[] | select(.type == \"node\").missedPerYear) | .[1] / .[0] | "
+           ". > 1.8 and . < 2.2'",
+           0, "true");
+}
+
 Test(weak_repairs, a_rare_slow_operator_misses_the_limit)
 {
     /* A mirror without a witness waits for an operator. A campaign has once in 49 years. */
