@@ -50,7 +50,7 @@ set(INCIDENT import/evidence.h import/incident.h import/durations.h import/cours
 # What has reports: years, design reviews, test suites, weak points, test plans and incidents.
 # None sees another.
 set(SEES_reports/campaigns ${SEES_reports/formats} reports/formats campaign/sizing.h campaign/verdicts.h
-                           campaign/cases.h
+                           campaign/cases.h campaign/choice.h
                            study/evaluation/result.h study/architectures/result.h)
 set(SEES_reports/review   ${SEES_reports/formats} reports/formats)
 set(SEES_reports/suite    ${SEES_reports/formats} reports/formats)
@@ -62,7 +62,7 @@ set(SEES_reports/incident ${SEES_reports/formats} reports/formats import/message
 # An assessment is made of their parts.
 set(SEES_reports/assessment ${SEES_reports/formats} reports/formats reports/campaigns reports/review
                             reports/weak_points reports/acceptance campaign/sizing.h campaign/verdicts.h
-                            campaign/cases.h
+                            campaign/cases.h campaign/choice.h
                             study/weak_points/result.h study/acceptance/result.h study/assess/result.h
                             study/evaluation/result.h study/architectures/result.h)
 # Many variants of one design: takes values and returns values.

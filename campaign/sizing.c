@@ -64,6 +64,16 @@ enum cs_sizing_means cs_sizing_means_of(const struct cs_sizing_comparison *compa
     return cs_sizing_weigh(&difference->less_us[design], downtime);
 }
 
+const struct cs_sizing_service *cs_sizing_find(const struct cs_sizing *sizing, const char *subject)
+{
+    for (size_t i = 0; i < sizing->n_services + sizing->n_pools; i++) {
+        if (strcmp(sizing->services[i].subject, subject) == 0) {
+            return &sizing->services[i];
+        }
+    }
+    return NULL;
+}
+
 struct cs_estimate cs_unpaired_difference(struct cs_estimate before, struct cs_estimate after)
 {
     double more = after.value - before.value;

@@ -10,6 +10,7 @@
 #include "sim/base/arena.h"
 #include "vocabulary/failure_types.h"
 #include "vocabulary/runbook.h"
+#include "vocabulary/software.h"
 
 #define CS_YEAR (365 * 24 * CS_HOUR)
 
@@ -306,6 +307,9 @@ struct cs_sizing {
     size_t n_notes;
 };
 
+/* The service or pool with this `subject`; NULL when it has none. */
+const struct cs_sizing_service *cs_sizing_find(const struct cs_sizing *sizing, const char *subject);
+
 /* The figures of a subject (campaign/subjects.h), by its id or that of one of its services: of the
  * service itself, or the pool of its servers. If those with its target differ, of the class that is
  * worst; its `name` says which. NULL: the design doesn't have it. */
@@ -334,6 +338,17 @@ void cs_sizing_use_sensitivity(struct cs_sizing *sizing, const struct cs_sizing_
 const struct cs_sizing *cs_sizing_about(struct cs_arena *arena, const struct cs_sizing *sizing,
                                         const char *id);
 
+/* The service as the trace has it, or "client/Recording" for all servers. */
+static inline const char *cs_service_id(const struct cs_sizing_service *service)
+{
+    return service->id != NULL ? service->id : service->subject;
+}
+
+static inline enum cs_service_class cs_sizing_importance_of(const struct cs_sizing_service *service)
+{
+    return cs_service_class_of(cs_service_id(service));
+}
+
 /* What a difference between two designs comes to. */
 enum cs_sizing_means {
     CS_MEANS_UNKNOWN, /* nothing is known of one of them, or there was one replication */
@@ -344,6 +359,11 @@ enum cs_sizing_means {
     CS_SIZING_MEANS
 };
 
+static inline bool cs_is_significant(enum cs_sizing_means means)
+{
+    return means == CS_MEANS_LESS || means == CS_MEANS_MORE;
+}
+
 /* A difference below this part of the downtime hardly is one, however sure. */
 enum { CS_SIZING_HARDLY = 100 };
 
@@ -353,6 +373,23 @@ enum cs_sizing_means cs_sizing_weigh(const struct cs_estimate *change, double do
 
 /* Whether anything that the answer is about can fail. If not, nothing is known of it. */
 bool cs_sizing_can_fail(const struct cs_sizing *sizing);
+
+/* What changes cost. Prices are the user's, and never assumed. */
+struct cs_price {
+    int purchases;        /* things to buy: 0 for a setting */
+    int unpriced;         /* those of them without a price */
+    int64_t cents;        /* hundredths of the currency, of all that has a price */
+    const char *text;     /* "EUR 6,000"; NULL: nothing has a price */
+    const char *currency; /* of a sum with a text: "EUR", also for "€"; empty: none is named */
+};
+
+/* What a design needs beyond those that it is compared with. */
+struct cs_extra_equipment {
+    const struct cs_upgrade *purchases; /* study/assess/result.h */
+    size_t n_purchases;
+    struct cs_price price;
+    bool can_split; /* a failover pair that loses changes in a split brain */
+};
 
 enum { CS_SIZING_SETTINGS = 4 };
 enum cs_setting_form { CS_SETTING_ABSENT, CS_SETTING_TEXT, CS_SETTING_LIST, CS_SETTING_OBJECT };

@@ -1,6 +1,8 @@
 /* Judges the targets of a campaign. */
 #include "campaign/verdicts.h"
 
+#include <string.h>
+
 #include "campaign/campaign.h"
 #include "campaign/cases.h"
 
@@ -217,4 +219,56 @@ enum cs_sizing_standing cs_worst_standing(const struct cs_sizing_service *servic
         worst = standing > worst ? standing : worst;
     }
     return worst;
+}
+
+struct cs_target_score cs_target_score_of(const struct cs_sizing *sizing)
+{
+    struct cs_target_score score = {0};
+    for (size_t i = 0; i < sizing->n_services; i++) {
+        for (enum cs_sizing_target_kind kind = 0; kind < CS_SIZING_TARGET_KINDS; kind++) {
+            const enum cs_sizing_standing standing = cs_target_standing(&sizing->services[i], kind);
+            score.total += standing != CS_STANDING_NONE;
+            score.of[standing]++;
+            score.by_overlaps += cs_is_missed_by_overlaps(&sizing->services[i], kind);
+        }
+    }
+    if (score.total > 0) {
+        score.total += sizing->n_untested;
+        score.of[CS_STANDING_UNDECIDED] += sizing->n_untested;
+    }
+    return score;
+}
+
+/* Both have a target of this kind. */
+static bool is_same_target(const struct cs_sizing_service *one,
+                           const struct cs_sizing_service *other, enum cs_sizing_target_kind kind)
+{
+    const struct cs_sizing_target *a = &one->target, *b = &other->target;
+    if (kind == CS_SIZING_AVAILABILITY) {
+        return a->availability == b->availability;
+    }
+    return cs_limit_of(one, kind) == cs_limit_of(other, kind) &&
+           (kind == CS_SIZING_DATA_LOSS
+                ? a->loss_after == b->loss_after
+                : a->is_split || memcmp(a->after_us, b->after_us, sizeof a->after_us) == 0);
+}
+
+static bool has_targets_of(const struct cs_sizing *one, const struct cs_sizing *other)
+{
+    bool has = true;
+    for (size_t i = 0; has && i < other->n_services; i++) {
+        const struct cs_sizing_service *wanted = &other->services[i];
+        const struct cs_sizing_service *own = cs_sizing_find(one, wanted->subject);
+        for (enum cs_sizing_target_kind kind = 0; has && kind < CS_SIZING_TARGET_KINDS; kind++) {
+            has = cs_target_standing(wanted, kind) == CS_STANDING_NONE ||
+                  (cs_target_standing(own, kind) != CS_STANDING_NONE &&
+                   is_same_target(cs_judged(own, kind), cs_judged(wanted, kind), kind));
+        }
+    }
+    return has;
+}
+
+bool cs_have_same_targets(const struct cs_sizing *one, const struct cs_sizing *other)
+{
+    return has_targets_of(one, other) && has_targets_of(other, one);
 }

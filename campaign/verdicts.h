@@ -78,4 +78,15 @@ bool cs_wins_target(const struct cs_sizing_service *own, const struct cs_sizing_
 bool cs_wins_any_target(const struct cs_sizing_service *own, const struct cs_sizing_service *rival,
                         enum cs_sizing_target_kind from);
 
+/* How many targets of a campaign have each standing. */
+struct cs_target_score {
+    size_t total, of[CS_STANDING_MISSED + 1];
+    size_t by_overlaps; /* of those that are missed */
+};
+
+struct cs_target_score cs_target_score_of(const struct cs_sizing *sizing);
+
+/* Whether both have the same targets for the same services. */
+bool cs_have_same_targets(const struct cs_sizing *one, const struct cs_sizing *other);
+
 #endif

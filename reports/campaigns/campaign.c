@@ -26,16 +26,6 @@ const char *cs_sizing_name(const struct cs_document *document, const char *subje
                                            : name;
 }
 
-const struct cs_sizing_service *cs_sizing_find(const struct cs_sizing *sizing, const char *subject)
-{
-    for (size_t i = 0; i < sizing->n_services + sizing->n_pools; i++) {
-        if (strcmp(sizing->services[i].subject, subject) == 0) {
-            return &sizing->services[i];
-        }
-    }
-    return NULL;
-}
-
 const struct cs_sizing_process *cs_sizing_failure(const struct cs_sizing *sizing, const char *name)
 {
     for (size_t i = 0; i < sizing->n_processes; i++) {

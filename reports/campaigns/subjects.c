@@ -6,11 +6,6 @@
 
 #include "reports/campaigns/summary/parts.h"
 
-const char *cs_service_id(const struct cs_sizing_service *service)
-{
-    return service->id != NULL ? service->id : service->subject;
-}
-
 size_t cs_length_of_kind(const struct cs_sizing_service *service)
 {
     return cs_service_family_length(cs_service_id(service));

@@ -6,9 +6,6 @@
 
 #include "reports/campaigns/sizing_report.h"
 
-/* The service as the trace has it, or "client/Recording" for all servers. */
-const char *cs_service_id(const struct cs_sizing_service *service);
-
 /* The length of "client/Recording" in the id "client/Recording, Recording Server REC1". */
 size_t cs_length_of_kind(const struct cs_sizing_service *service);
 bool cs_is_of_kind(const struct cs_sizing_service *a, const struct cs_sizing_service *b);

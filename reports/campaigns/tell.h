@@ -63,9 +63,6 @@ void cs_tell_cell(struct cs_document *document, const char *text);
 /* What people call it: "Log in", "role SQL", "node Cluster1". */
 const char *cs_sizing_name(const struct cs_document *document, const char *subject);
 
-/* The service of this subject; NULL when it has none. */
-const struct cs_sizing_service *cs_sizing_find(const struct cs_sizing *sizing, const char *subject);
-
 /* The failure of this name, "StorageFailure"; NULL when the design has none. */
 const struct cs_sizing_process *cs_sizing_failure(const struct cs_sizing *sizing, const char *name);
 

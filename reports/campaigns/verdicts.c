@@ -15,33 +15,6 @@ struct verdicts {
 
 #define SAY(v, text, ...) CS_FILLED((v)->arena, (v)->language, text, __VA_ARGS__)
 
-static bool ever_works(const struct cs_sizing_comparison *c, const char *subject)
-{
-    bool works = true;
-    for (size_t i = 0; i < c->n_designs; i++) {
-        works = works && cs_sizing_find(c->designs[i], subject)->availability.value > 0.0;
-    }
-    return works;
-}
-
-/* The headline's; when another design does not have it, the first that all have, and that works in
- * all. */
-const struct cs_sizing_difference *cs_verdicts_difference(const struct cs_sizing_comparison *c)
-{
-    const struct cs_sizing *first = c->designs[0];
-    for (size_t i = 0; i < c->n_differences; i++) {
-        if (strcmp(c->differences[i].subject, first->services[first->headline].subject) == 0) {
-            return &c->differences[i];
-        }
-    }
-    for (size_t i = 0; i < c->n_differences; i++) {
-        if (ever_works(c, c->differences[i].subject)) {
-            return &c->differences[i];
-        }
-    }
-    return NULL;
-}
-
 struct cs_said cs_say_saving(struct cs_arena *arena,
                              const struct cs_sizing_service *const *services,
                              const struct cs_estimate *change)
@@ -128,7 +101,7 @@ static const char *say_verdict(const struct verdicts *v, size_t design)
 const char *cs_say_compared_instead(struct cs_arena *arena, const struct cs_language *language,
                                     const struct cs_sizing_comparison *comparison)
 {
-    const struct cs_sizing_difference *difference = cs_verdicts_difference(comparison);
+    const struct cs_sizing_difference *difference = cs_asked_difference(comparison);
     const struct cs_sizing_service *asked = cs_sizing_headline(comparison->designs[0]);
     return difference == NULL || strcmp(difference->subject, asked->subject) == 0
                ? NULL
@@ -141,7 +114,7 @@ const char **cs_verdicts(struct cs_arena *arena, const struct cs_language *langu
                          const struct cs_sizing_comparison *comparison)
 {
     comparison = cs_comparison_by_subject(arena, comparison);
-    const struct verdicts v = {arena, language, comparison, cs_verdicts_difference(comparison)};
+    const struct verdicts v = {arena, language, comparison, cs_asked_difference(comparison)};
     const char **verdicts = CS_NEW_ARRAY(arena, const char *, comparison->n_designs);
     const char *instead = cs_say_compared_instead(arena, language, comparison);
     for (size_t i = 1; i < comparison->n_designs; i++) {

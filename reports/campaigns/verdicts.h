@@ -19,10 +19,6 @@ struct cs_said cs_say_saving(struct cs_arena *arena,
                              const struct cs_sizing_service *const *services,
                              const struct cs_estimate *change);
 
-/* The difference that the verdicts are about; NULL when the designs have no service in common. */
-const struct cs_sizing_difference *
-cs_verdicts_difference(const struct cs_sizing_comparison *comparison);
-
 /* That the verdicts are not about the first design's headline, which another lacks; else NULL. */
 const char *cs_say_compared_instead(struct cs_arena *arena, const struct cs_language *language,
                                     const struct cs_sizing_comparison *comparison);

@@ -122,12 +122,4 @@ struct cs_other_architecture {
     bool is_installed;     /* else the prices are those of a new installation */
 };
 
-/* What a design needs beyond those that it is compared with. */
-struct cs_extra_equipment {
-    const struct cs_upgrade *purchases;
-    size_t n_purchases;
-    struct cs_price price;
-    bool can_split; /* a failover pair that loses changes in a split brain */
-};
-
 #endif

@@ -6,15 +6,6 @@
 
 #include "study/evaluation/result.h"
 
-/* What changes cost. Prices are the user's, and never assumed. */
-struct cs_price {
-    int purchases;        /* things to buy: 0 for a setting */
-    int unpriced;         /* those of them without a price */
-    int64_t cents;        /* hundredths of the currency, of all that has a price */
-    const char *text;     /* "EUR 6,000"; NULL: nothing has a price */
-    const char *currency; /* of a sum with a text: "EUR", also for "€"; empty: none is named */
-};
-
 /* A change that the search can make. */
 struct cs_upgrade {
     const char *id;               /* for --forbid and prices: "mirror", "switch:Public" */

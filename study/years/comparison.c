@@ -1,8 +1,6 @@
 /* Runs the campaigns of several designs side by side, and compares their downtime in pairs. */
 #include "study/years/comparison.h"
 
-#include <string.h>
-
 #include "campaign/pooling.h"
 #include "study/faults/unrated.h"
 #include "study/years/replications.h"
@@ -113,16 +111,6 @@ struct cs_compared cs_years_compare(struct cs_arena *arena, const struct cs_plan
     return result;
 }
 
-static const struct cs_sizing_service *service_in(const struct cs_sizing *sizing, const char *id)
-{
-    for (size_t s = 0; s < sizing->n_services + sizing->n_pools; s++) {
-        if (strcmp(sizing->services[s].subject, id) == 0) {
-            return &sizing->services[s];
-        }
-    }
-    return NULL;
-}
-
 struct cs_compared cs_sizings_compare(struct cs_arena *arena, struct cs_sizing **designs,
                                       size_t count)
 {
@@ -138,10 +126,10 @@ struct cs_compared cs_sizings_compare(struct cs_arena *arena, struct cs_sizing *
     for (size_t s = 0; s < first->n_services + first->n_pools; s++) {
         const struct cs_sizing_service *own = &first->services[s];
         struct cs_estimate *less = CS_NEW_ARRAY(arena, struct cs_estimate, count);
-        bool is_common = service_in(first, own->subject) == own;
+        bool is_common = cs_sizing_find(first, own->subject) == own;
         less[0].known = true;
         for (size_t i = 1; is_common && i < count; i++) {
-            const struct cs_sizing_service *other = service_in(designs[i], own->subject);
+            const struct cs_sizing_service *other = cs_sizing_find(designs[i], own->subject);
             is_common = other != NULL;
             less[i] = is_common ? cs_unpaired_difference(own->downtime_us, other->downtime_us)
                                 : less[i];

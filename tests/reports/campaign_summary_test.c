@@ -246,7 +246,7 @@ Test(campaign_summary, all_formats_show_the_same_comparison)
         for (size_t i = 0; i < summary->n_recommendations; i++) {
             EXPECT_ROW(&formats, summary->recommendations[i].title);
         }
-        cr_expect_eq(summary->choice, designs - 1);
+        cr_expect_eq(summary->choice.chosen, designs - 1);
         cr_expect(summary->designs[0].design == 0 && summary->designs[1].design == designs - 1);
     }
 }
@@ -371,7 +371,7 @@ Test(campaign_summary, a_design_with_less_downtime_by_chance_makes_the_choice_a_
                      "The choice between B and C is too close to call for log-in.");
     cr_expect_not_null(strstr(summary->verdict.sentence, "Design B has the least downtime"));
     cr_expect_null(strstr(summary->verdict.sentence, "reverses"));
-    cr_expect_eq(summary->choice, SIZE_MAX);
+    cr_expect_eq(summary->choice.chosen, CS_NO_DESIGN);
     for (size_t i = 0; i < summary->n_recommendations; i++) {
         cr_expect_null(strstr(summary->recommendations[i].title, "Find out"));
     }

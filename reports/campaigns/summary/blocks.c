@@ -70,7 +70,7 @@ void cs_tell_recommendations(struct cs_document *document,
     for (size_t i = 0; i < summary->n_recommendations; i++) {
         const struct cs_sizing_recommendation *one = &summary->recommendations[i];
         const char *text = i == 0 ? one->note : one->effect;
-        if (i == 0 && summary->close.has_third) { /* the headline has the title */
+        if (i == 0 && summary->choice.close.has_third) { /* the headline has the title */
             cs_doc_text(document, CS_INK_PLAIN, text);
             continue;
         }

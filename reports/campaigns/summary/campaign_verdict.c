@@ -12,12 +12,6 @@ struct target {
     enum cs_sizing_standing standing;
 };
 
-struct score {
-    size_t total, of[CS_STANDING_MISSED + 1];
-    size_t by_overlaps;  /* of those that are missed */
-    struct target first; /* the headline's; without targets only its service is set */
-};
-
 static double excess_of(const struct target *target)
 {
     const struct cs_sizing_service *service = target->service;
@@ -72,30 +66,24 @@ static struct target target_at(const struct cs_sizing *sizing, size_t place)
     return (struct target){service, kind, cs_target_standing(service, kind)};
 }
 
-static struct score find_score(const struct cs_sizing *sizing)
+/* The headline's. Without targets only its service is set. */
+static struct target find_first(const struct cs_sizing *sizing)
 {
-    struct score score = {.first = {.service = cs_sizing_headline(sizing)}};
+    struct target first = {.service = cs_sizing_headline(sizing)};
     for (size_t i = 0; i < sizing->n_services * CS_SIZING_TARGET_KINDS; i++) {
         const struct target target = target_at(sizing, i);
-        if (target.standing != CS_STANDING_NONE) {
-            score.total++;
-            score.of[target.standing]++;
-            score.by_overlaps += cs_is_missed_by_overlaps(target.service, target.kind);
-            bool may_lead = !sizing->is_asked || target.standing == CS_STANDING_MISSED ||
-                            target.service == cs_sizing_headline(sizing);
-            score.first = may_lead && stands_before(sizing, &target, &score.first) ? target
-                                                                                   : score.first;
+        const bool may_lead = !sizing->is_asked || target.standing == CS_STANDING_MISSED ||
+                              target.service == cs_sizing_headline(sizing);
+        if (target.standing != CS_STANDING_NONE && may_lead &&
+            stands_before(sizing, &target, &first)) {
+            first = target;
         }
     }
-    if (score.total > 0) {
-        score.total += sizing->n_untested;
-        score.of[CS_STANDING_UNDECIDED] += sizing->n_untested;
-    }
-    return score;
+    return first;
 }
 
 /* It counts first what `assess` counts: the misses after single failures. */
-static const char *say_score(const struct cs_document *words, const struct score *score)
+static const char *say_score(const struct cs_document *words, const struct cs_target_score *score)
 {
     const size_t alone = score->of[CS_STANDING_MISSED] - score->by_overlaps;
     const size_t missed = alone > 0 ? alone : score->by_overlaps;
@@ -114,17 +102,9 @@ static const char *say_score(const struct cs_document *words, const struct score
                : said;
 }
 
-bool cs_meets_all_targets(const struct cs_sizing *sizing, enum cs_sizing_standing least)
-{
-    const struct score score = find_score(sizing);
-    const size_t uncertain = least == CS_STANDING_MET ? 0 : score.of[CS_STANDING_MET_UNCERTAIN];
-    return score.total > 0 &&
-           score.of[CS_STANDING_MET] + uncertain + score.by_overlaps == score.total;
-}
-
 const char *cs_say_score(const struct cs_document *words, const struct cs_sizing *sizing)
 {
-    const struct score score = find_score(sizing);
+    const struct cs_target_score score = cs_target_score_of(sizing);
     const size_t uncertain = score.of[CS_STANDING_MET_UNCERTAIN];
     return uncertain > 0 && uncertain + score.of[CS_STANDING_MET] == score.total
                ? cs_doc_fixed(words, CS_T_FRONT_IS_MET_IF)
@@ -133,7 +113,7 @@ const char *cs_say_score(const struct cs_document *words, const struct cs_sizing
 
 const char *cs_say_misses(const struct cs_document *words, const struct cs_sizing *sizing)
 {
-    const struct score score = find_score(sizing);
+    const struct cs_target_score score = cs_target_score_of(sizing);
     const size_t missed = score.of[CS_STANDING_MISSED] - score.by_overlaps;
     return missed == 0 ? NULL
                        : CS_SAID(words, CS_T_FRONT_STILL_MISSES,
@@ -261,14 +241,14 @@ static const char *say_range(const struct cs_document *words, const struct targe
 }
 
 static const char *say_sentences(const struct cs_document *words, const struct cs_sizing *sizing,
-                                 const struct score *score)
+                                 const struct cs_target_score *score, const struct target *first)
 {
-    const struct cs_sizing_service *service = score->first.service;
+    const struct cs_sizing_service *service = first->service;
     const bool has_score = score->total > 1 && words->is_screen; /* else it is a heading */
     const char *sentences[] = {
-        say_few(words, sizing, &score->first),
-        service->seen == 0 ? say_bound(words, service) : say_range(words, &score->first),
-        say_more_years(words, &score->first),
+        say_few(words, sizing, first),
+        service->seen == 0 ? say_bound(words, service) : say_range(words, first),
+        say_more_years(words, first),
         has_score ? CS_SAID(words, CS_T_SENTENCE, {"text", say_score(words, score)}) : NULL,
         service->seen > 0 && !service->downtime_us.known ? cs_doc_fixed(words, CS_T_SIZE_ONE)
                                                          : NULL};
@@ -298,17 +278,17 @@ void cs_judge_campaign(const struct cs_document *words, struct cs_campaign_summa
             cs_doc_fixed(words, CS_T_FRONT_NOTHING_FAILS), CS_INK_DOUBT};
         return;
     }
-    const struct score score = find_score(sizing);
-    enum cs_sizing_standing standing = score.first.standing;
-    if (score.first.service->sensitivity.n_guesses > 0) {
-        sizing = summary->sizing = cs_sizing_led_by(words->arena, sizing,
-                                                    score.first.service->subject);
+    const struct cs_target_score score = cs_target_score_of(sizing);
+    const struct target first = find_first(sizing);
+    enum cs_sizing_standing standing = first.standing;
+    if (first.service->sensitivity.n_guesses > 0) {
+        sizing = summary->sizing = cs_sizing_led_by(words->arena, sizing, first.service->subject);
     }
-    summary->service = score.first.service;
+    summary->service = first.service;
     summary->n_targets = score.total;
     summary->n_missed = score.of[CS_STANDING_MISSED] - score.by_overlaps;
     summary->score = say_score(words, &score);
     summary->verdict = (struct cs_sizing_verdict){
-        say_headline(words, sizing, &score.first), say_sentences(words, sizing, &score),
+        say_headline(words, sizing, &first), say_sentences(words, sizing, &score, &first),
         standing >= CS_STANDING_UNDECIDED ? cs_standing_ink(standing) : CS_INK_BOLD};
 }

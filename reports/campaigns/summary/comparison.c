@@ -1,4 +1,4 @@
-/* The summary of a comparison: which service is compared, and which designs are shown. */
+/* The summary of a comparison: which designs are shown, and with what. */
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,93 +8,17 @@
 
 enum { MOST_DESIGNS = 6 };
 
-/* ---- What is compared ---- */
+/* ---- The pair ---- */
 
-/* Whether one design meets a target of the service, and another misses it. */
-static bool differ_in_target(const struct cs_sizing_comparison *comparison, const char *subject)
+static struct cs_pair pair_of(struct cs_arena *arena, const struct cs_sizing_comparison *comparison,
+                              const struct cs_design_choice *choice)
 {
-    const size_t count = comparison->n_designs;
-    bool differ = false;
-    for (size_t i = 0; !differ && i < count * count; i++) {
-        const struct cs_sizing_service *own = cs_sizing_find(comparison->designs[i / count],
-                                                             subject);
-        const struct cs_sizing_service *rival = cs_sizing_find(comparison->designs[i % count],
-                                                               subject);
-        differ = cs_wins_any_target(own, rival, CS_SIZING_AVAILABILITY);
-    }
-    return differ;
-}
-
-/* A target that only some designs meet comes first. Else, if no design changes the service that was
- * asked for, the most important one that a design does change, provided that it is more important.
- */
-static const struct cs_sizing_difference *
-find_difference(const struct cs_sizing_comparison *comparison,
-                const struct cs_sizing_difference *asked)
-{
-    const struct cs_sizing *first = comparison->designs[0];
-    const struct cs_sizing_difference *found = asked;
-    double largest = INFINITY;
-    if (differ_in_target(comparison, asked->subject)) {
-        return asked;
-    }
-    for (size_t i = 0; i < comparison->n_differences; i++) {
-        if (differ_in_target(comparison, comparison->differences[i].subject)) {
-            return &comparison->differences[i];
-        }
-    }
-    for (size_t design = 1; design < comparison->n_designs; design++) {
-        enum cs_sizing_means means = cs_sizing_means_of(comparison, asked, design);
-        if (means != CS_MEANS_HARDLY &&
-            (means != CS_MEANS_UNCLEAR || !cs_is_identical(asked, design))) {
-            return asked;
-        }
-    }
-    for (size_t i = 0; i < comparison->n_differences; i++) {
-        const struct cs_sizing_difference *one = &comparison->differences[i];
-        for (size_t design = 1; design < comparison->n_designs; design++) {
-            int ahead = (int)cs_sizing_importance_of(cs_sizing_find(first, found->subject)) -
-                        (int)cs_sizing_importance_of(cs_sizing_find(first, one->subject));
-            double change = fabs(one->less_us[design].value);
-            if (cs_is_significant(cs_sizing_means_of(comparison, one, design)) &&
-                (ahead > 0 || (ahead == 0 && change > largest))) {
-                found = one;
-                largest = change;
-            }
-        }
-    }
-    return found;
-}
-
-/* The design with the least downtime of those with significantly less than A; if there is none,
- * that with the least of the others that can be compared. */
-static size_t find_rival(const struct cs_sizing_comparison *comparison,
-                         const struct cs_sizing_difference *difference)
-{
-    size_t rival = 1;
-    int best = -1;
-    for (size_t i = 1; i < comparison->n_designs; i++) {
-        enum cs_sizing_means means = cs_sizing_means_of(comparison, difference, i);
-        int rank = means == CS_MEANS_LESS ? 2 : !isnan(difference->less_us[i].value);
-        if (rank > best ||
-            (rank == best && difference->less_us[i].value < difference->less_us[rival].value)) {
-            rival = i;
-            best = rank;
-        }
-    }
-    return rival;
-}
-
-static struct cs_pair find_pair(struct cs_arena *arena,
-                                const struct cs_sizing_comparison *comparison,
-                                const struct cs_sizing_difference *difference)
-{
-    size_t rival = find_rival(comparison, difference);
+    const struct cs_sizing_difference *difference = choice->difference;
     struct cs_pair pair = {.comparison = comparison,
                            .difference = difference,
-                           .rival = rival,
-                           .means = cs_sizing_means_of(comparison, difference, rival)};
-    const size_t sides[2] = {0, rival};
+                           .rival = choice->rival,
+                           .means = choice->means};
+    const size_t sides[2] = {0, choice->rival};
     for (int i = 0; i < 2; i++) {
         pair.titles[i] = cs_design_title(comparison, sides[i]);
         pair.letters[i] = cs_design_letter(arena, sides[i]);
@@ -239,12 +163,12 @@ cs_summarize_comparison(const struct cs_document *words,
                         const struct cs_sizing_comparison *comparison)
 {
     struct cs_comparison_summary *summary = CS_NEW(words->arena, struct cs_comparison_summary);
-    const struct cs_sizing_difference *asked = cs_verdicts_difference(comparison);
+    const struct cs_sizing_difference *asked = cs_asked_difference(comparison);
     const struct cs_pair *pair = &summary->pair;
     size_t count = comparison->n_designs;
     struct cs_document draft = cs_draft(words);
     summary->comparison = comparison;
-    summary->choice = SIZE_MAX;
+    summary->choice.chosen = CS_NO_DESIGN;
     if (cs_tell_nothing_fails(&draft, comparison->designs, count) || asked == NULL || count < 2) {
         summary->verdict = (struct cs_sizing_verdict){
             cs_doc_fixed(words, CS_T_FRONT_NOT_COMPARED),
@@ -255,7 +179,8 @@ cs_summarize_comparison(const struct cs_document *words,
         return summary;
     }
     summary->is_compared = true;
-    summary->pair = find_pair(words->arena, comparison, find_difference(comparison, asked));
+    summary->choice = cs_design_choose(words->arena, comparison);
+    summary->pair = pair_of(words->arena, comparison, &summary->choice);
     summary->warnings = find_warnings(words, comparison, pair);
     summary->name = cs_service_label(words, pair->difference->subject);
     summary->conclusion = cs_lettered_verdicts(words->arena, words->cover->language,
@@ -271,6 +196,6 @@ cs_summarize_comparison(const struct cs_document *words,
                                        cs_is_significant(pair->means));
     cs_find_dependencies(words, summary);
     summary->basis = cs_say_premises(words, comparison->designs, count);
-    cs_judge_comparison(words, summary);
+    cs_word_comparison(words, summary);
     return summary;
 }

@@ -47,7 +47,7 @@ static const char *say_targets(const struct cs_document *words, const struct cs_
                             ? cs_say_score(words, own)
                             : cs_join(words, cs_doc_fixed(words, CS_T_MISSED), ": ",
                                       cs_short_list_text(words, &missed));
-    return score[0] == '\0' || cs_have_same_targets(words, first, own)
+    return score[0] == '\0' || cs_have_same_targets(first, own)
                ? score
                : CS_SAID(words, CS_T_FRONT_OTHER_TARGETS, {"text", score});
 }
@@ -241,8 +241,8 @@ void cs_tell_comparison_summary(struct cs_document *document,
         cs_doc_section(document, "advice", CS_T_RECOMMENDATIONS);
         cs_tell_recommendations(document, summary);
     }
-    if (document->is_screen && summary->choice != SIZE_MAX &&
-        cs_say_misses(document, summary->comparison->designs[summary->choice]) != NULL) {
+    if (document->is_screen && summary->choice.chosen != CS_NO_DESIGN &&
+        cs_say_misses(document, summary->comparison->designs[summary->choice.chosen]) != NULL) {
         cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_FRONT_ASK_ASSESS));
     }
     cs_doc_text(document, CS_INK_FAINT, summary->basis);

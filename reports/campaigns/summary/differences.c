@@ -299,91 +299,6 @@ static struct cs_pair pair_of(struct cs_arena *arena, const struct cs_pair *pair
     return two;
 }
 
-/* No other failure rates make up for a limit that only this design misses. */
-static bool can_replace(const struct cs_pair *pair, size_t design, size_t best)
-{
-    return !cs_design_wins(pair->comparison, best, design, CS_SIZING_OUTAGES);
-}
-
-/* Another design can have less downtime than the best one, if its saving is not significant. */
-static struct cs_close_call find_lower(const struct cs_document *words, const struct cs_pair *pair,
-                                       size_t best)
-{
-    const struct cs_estimate *changes = pair->difference->less_us;
-    size_t lowest = best;
-    for (size_t design = 1; design < pair->comparison->n_designs; design++) {
-        if (changes[design].value < changes[lowest].value && can_replace(pair, design, best)) {
-            lowest = design;
-        }
-    }
-    return (struct cs_close_call){
-        .is_close = lowest != best,
-        .has_third = lowest != best,
-        .letters = {cs_design_letter(words->arena, lowest < best ? lowest : best),
-                    cs_design_letter(words->arena, lowest < best ? best : lowest)},
-        .lower = lowest == best ? NULL : cs_design_letter(words->arena, lowest)};
-}
-
-/* The design with the least downtime in a case: `best`, unless another one has notably less. */
-static size_t least_in(const struct cs_sizing_service *const *services, size_t count, size_t best,
-                       size_t i)
-{
-    size_t least = best;
-    double most = cs_downtime_in(services[best], i) * (1.0 - 1.0 / CS_SIZING_HARDLY);
-    for (size_t design = 0; design < count; design++) {
-        if (cs_downtime_in(services[design], i) < most) {
-            least = design;
-            most = cs_downtime_in(services[design], i);
-        }
-    }
-    return least;
-}
-
-void cs_find_chances(const struct cs_document *words, struct cs_comparison_summary *summary,
-                     size_t best, bool may_be_close)
-{
-    const struct cs_pair *pair = &summary->pair;
-    const size_t count = pair->comparison->n_designs;
-    const struct cs_sizing_service **services = CS_NEW_ARRAY(
-        words->arena, const struct cs_sizing_service *, count);
-    size_t *wins = CS_NEW_ARRAY(words->arena, size_t, count);
-    struct cs_case_question reversed = {0};
-    size_t rival = best == 0 ? pair->rival : 0;
-    for (size_t design = 0; design < count; design++) {
-        services[design] = cs_sizing_find(pair->comparison->designs[design],
-                                          pair->difference->subject);
-    }
-    summary->chances = CS_NEW_ARRAY(words->arena, double, count);
-    for (size_t i = 0; i < CS_CASES; i++) {
-        summary->chances[least_in(services, count, best, i)]++;
-    }
-    for (size_t design = 0; design < count; design++) {
-        summary->chances[design] /= CS_CASES;
-        services[design] = services[can_replace(pair, design, best) ? design : best];
-    }
-    for (size_t i = 0; i < CS_CASES; i++) {
-        const size_t least = least_in(services, count, best, i);
-        reversed.outcomes[i] = least != best;
-        wins[least]++;
-    }
-    for (size_t design = 0; design < count; design++) {
-        rival = design != best && wins[design] > wins[rival] ? design : rival;
-        cs_weigh_inputs(&reversed, services[design]);
-    }
-    summary->best = best;
-    summary->close = may_be_close ? find_lower(words, pair, best) : summary->close;
-    if (may_be_close && !summary->close.is_close && reversed.measure != NULL &&
-        (double)wins[best] / CS_CASES < CS_CLEAR_CHOICE) {
-        const struct cs_pair two = pair_of(words->arena, pair, rival < best ? rival : best,
-                                           rival < best ? best : rival);
-        summary->close = (struct cs_close_call){
-            .is_close = true,
-            .has_third = rival != 0 && rival != pair->rival,
-            .letters = {two.letters[0], two.letters[1]},
-            .dependency = describe(words, &two, reversed.measure)};
-    }
-}
-
 void cs_find_dependencies(const struct cs_document *words, struct cs_comparison_summary *summary)
 {
     const struct cs_pair two = pair_of(words->arena, &summary->pair, 0, summary->pair.rival);
@@ -392,6 +307,12 @@ void cs_find_dependencies(const struct cs_document *words, struct cs_comparison_
     /* What is within the random variation doesn't decide a tie. */
     double least = fmax(pair->services[0]->downtime_us.value / CS_SIZING_HARDLY,
                         pair->means == CS_MEANS_UNCLEAR ? change->high - change->low : 0);
+    const struct cs_close_call *close = &summary->choice.close;
+    if (close->guess != NULL) {
+        const struct cs_pair rivals = pair_of(words->arena, &summary->pair, close->designs[0],
+                                              close->designs[1]);
+        summary->reversal = describe(words, &rivals, close->guess);
+    }
     if (pair->means == CS_MEANS_UNKNOWN || pair->means == CS_MEANS_HARDLY) {
         return;
     }

@@ -270,13 +270,15 @@ static void put_advice(struct cs_text *out, struct cs_arena *arena,
     }
     cs_text_puts(out, "]");
     put_text(out, "choice",
-             summary->choice == SIZE_MAX ? NULL : cs_design_letter(arena, summary->choice));
-    cs_json_flag(out, "tooClose", summary->close.is_close);
+             summary->choice.chosen == CS_NO_DESIGN
+                 ? NULL
+                 : cs_design_letter(arena, summary->choice.chosen));
+    cs_json_flag(out, "tooClose", summary->choice.close.is_close);
     cs_json_begin(out, "chances", "[");
     for (size_t i = 0; i < summary->comparison->n_designs; i++) {
         cs_json_begin(out, NULL, "{");
         put_text(out, "design", cs_design_letter(arena, i));
-        cs_json_chance(out, "chance", summary->chances[i]);
+        cs_json_chance(out, "chance", summary->choice.chances[i]);
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");

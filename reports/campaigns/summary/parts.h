@@ -22,8 +22,6 @@ const char *cs_service_difference(const struct cs_document *words,
                                   const struct cs_sizing_service *const *services,
                                   enum cs_sizing_means means);
 
-bool cs_is_significant(enum cs_sizing_means means);
-
 /* Two sentences, or items, as one text. Either may be NULL; then it is the other. */
 const char *cs_join(const struct cs_document *words, const char *first, const char *between,
                     const char *second);
@@ -82,8 +80,6 @@ const char *cs_say_premises(const struct cs_document *words, const struct cs_siz
 
 /* ---- Services (services.c) and targets (targets.c) ---- */
 
-enum cs_service_class cs_sizing_importance_of(const struct cs_sizing_service *service);
-
 /* Whether the worst class of the service's machines stands for all: they are many, or their
  * downtimes differ by at most 5 minutes or a twentieth (both assumed). */
 bool cs_shows_worst_only(const struct cs_sizing *sizing, const struct cs_sizing_service *service);
@@ -117,15 +113,8 @@ struct cs_target_rows cs_select_targets(const struct cs_document *words,
 struct cs_target_rows cs_sweep_targets(const struct cs_document *words,
                                        const struct cs_sizing_sweep *sweep);
 
-bool cs_have_same_targets(const struct cs_document *words, const struct cs_sizing *one,
-                          const struct cs_sizing *other);
-
 /* That a chosen design is not enough; NULL: it misses no target, or only by overlaps. */
 const char *cs_say_misses(const struct cs_document *words, const struct cs_sizing *sizing);
-
-/* Whether it has targets, and meets them unless failures overlap. `least` is CS_STANDING_MET or
- * CS_STANDING_MET_UNCERTAIN. */
-bool cs_meets_all_targets(const struct cs_sizing *sizing, enum cs_sizing_standing least);
 
 /* "1 of 3 targets missed"; "" without targets (campaign_verdict.c). */
 const char *cs_say_score(const struct cs_document *words, const struct cs_sizing *sizing);
@@ -165,16 +154,7 @@ void cs_judge_campaign(const struct cs_document *words, struct cs_campaign_summa
 void cs_find_facts(const struct cs_document *words, struct cs_comparison_summary *summary);
 void cs_find_dependencies(const struct cs_document *words, struct cs_comparison_summary *summary);
 
-/* Whether one design meets a target that the other misses, of any kind from this one on. */
-bool cs_design_wins(const struct cs_sizing_comparison *comparison, size_t one, size_t other,
-                    enum cs_sizing_target_kind from);
-
-/* Sets the chances of the designs, of which `best` has the least downtime; and if `may_be_close`,
- * the close call. */
-void cs_find_chances(const struct cs_document *words, struct cs_comparison_summary *summary,
-                     size_t best, bool may_be_close);
-
-/* Sets the verdict, the choice and the recommendations from the rest (comparison_verdict.c). */
-void cs_judge_comparison(const struct cs_document *words, struct cs_comparison_summary *summary);
+/* Sets the verdict and the recommendations from the rest (comparison_verdict.c). */
+void cs_word_comparison(const struct cs_document *words, struct cs_comparison_summary *summary);
 
 #endif

@@ -117,7 +117,8 @@ const struct cs_range_row *cs_comparison_ranges(struct cs_arena *arena,
     bool is_uncertain = false;
     for (size_t i = 0; i < summary->n_designs; i++) {
         const struct cs_design_row *row = &summary->designs[i];
-        rows[i] = (struct cs_range_row){row->label, row->service, row->design == summary->choice};
+        rows[i] = (struct cs_range_row){row->label, row->service,
+                                        row->design == summary->choice.chosen};
         is_uncertain = is_uncertain || row->service->sensitivity.cases != NULL;
     }
     return is_uncertain ? rows : NULL;

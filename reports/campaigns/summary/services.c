@@ -13,11 +13,6 @@ enum {
     NAME_COLUMNS = 22 /* further services with the same figures are counted, not named */
 };
 
-enum cs_service_class cs_sizing_importance_of(const struct cs_sizing_service *service)
-{
-    return cs_service_class_of(cs_service_id(service));
-}
-
 bool cs_shows_worst_only(const struct cs_sizing *sizing, const struct cs_sizing_service *service)
 {
     const double share = 0.05, span = 5.0 * (double)CS_MINUTE;

@@ -7,6 +7,7 @@
 #ifndef CS_SIZING_SUMMARY_H
 #define CS_SIZING_SUMMARY_H
 
+#include "campaign/choice.h"
 #include "reports/campaigns/standing.h"
 
 /* ---- Parts ---- */
@@ -149,16 +150,6 @@ struct cs_dependency {
     bool matters;  /* it can halve the difference, or make one where there is none */
 };
 
-/* Two designs of which either can be the better one. */
-struct cs_close_call {
-    bool is_close;  /* false: there are no such two */
-    bool has_third; /* one of them is not in the pair */
-    /* The letter of the one with less downtime, if only the other one's saving is significant. */
-    const char *lower;
-    const char *letters[2];          /* in their order; differences are those of the second */
-    struct cs_dependency dependency; /* that reverses the difference; without a guess: none does */
-};
-
 struct cs_sizing_recommendation {
     const char *title, *effect, *note;
 };
@@ -171,10 +162,10 @@ struct cs_comparison_summary {
     struct cs_sizing_verdict verdict;
     struct cs_paragraphs warnings;
     bool is_compared; /* false: the rest is empty */
+    struct cs_design_choice choice;
     struct cs_pair pair;
     const char *name;       /* of the service that is compared */
     const char *conclusion; /* on the other design, with confidence interval and main difference */
-    size_t choice;          /* the design to choose; SIZE_MAX: the downtime doesn't decide */
     struct cs_design_row *designs; /* A, the other one, then by downtime */
     size_t n_designs;
     const char *designs_left_out; /* NULL: none is */
@@ -189,10 +180,7 @@ struct cs_comparison_summary {
     struct cs_cause_rows causes;
     struct cs_dependency dependencies[CS_MOST_DEPENDENCIES];
     size_t n_dependencies;
-    double
-        *chances; /* by design: the share of the plausible cases in which it has least downtime */
-    size_t best;  /* the one that has, as simulated */
-    struct cs_close_call close; /* between the design that would be chosen and another one */
+    struct cs_dependency reversal; /* of a close call that has a guess */
     struct cs_sizing_recommendation recommendations[CS_MOST_RECOMMENDATIONS]; /* the choice first */
     size_t n_recommendations;
     const char *basis;
@@ -233,11 +221,5 @@ struct cs_sweep_summary {
 
 const struct cs_sweep_summary *cs_summarize_sweep(const struct cs_document *words,
                                                   const struct cs_sizing_sweep *sweep);
-
-/* Whether one step has significantly less downtime than every other: only then is it the best. */
-bool cs_sweep_has_best(const struct cs_sizing_sweep *sweep);
-
-/* Whether no difference that matters can be told between the step and the lowest downtime. */
-bool cs_sweep_is_as_good(const struct cs_sizing_sweep *sweep, size_t step);
 
 #endif

@@ -31,12 +31,6 @@ static size_t find_worst(const struct cs_sizing_sweep *sweep, const char *subjec
     return worst;
 }
 
-bool cs_sweep_is_as_good(const struct cs_sizing_sweep *sweep, size_t step)
-{
-    enum cs_sizing_means means = cs_sizing_means_of_step(sweep, step);
-    return step == sweep->best || means == CS_MEANS_UNCLEAR || means == CS_MEANS_HARDLY;
-}
-
 /* Whether each step can be compared with the best one. */
 static bool are_known(const struct cs_sizing_sweep *sweep)
 {
@@ -100,18 +94,6 @@ static void tell_course(struct cs_document *document, const struct cs_sizing_swe
                     CS_SAID(document, at_end ? CS_T_SIZE_STOPS_PAYING : CS_T_SIZE_BEGINS_TO_COST,
                             {"value", cs_sweep_value(document, sweep, edge)}));
     }
-}
-
-bool cs_sweep_has_best(const struct cs_sizing_sweep *sweep)
-{
-    size_t worse = 0, others = 0;
-    for (size_t i = 0; sweep->best < sweep->n_steps && i < sweep->n_steps; i++) {
-        if (i != sweep->best && cs_sizing_can_fail(sweep->steps[i].sizing)) {
-            others++;
-            worse += cs_sizing_means_of_step(sweep, i) == CS_MEANS_MORE;
-        }
-    }
-    return others > 0 && worse == others;
 }
 
 /* It names a value only if that is significantly better than all others. */

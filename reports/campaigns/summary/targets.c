@@ -174,19 +174,6 @@ static struct cs_target_rows find_rows(const struct cs_document *words,
     return rows;
 }
 
-bool cs_have_same_targets(const struct cs_document *words, const struct cs_sizing *one,
-                          const struct cs_sizing *other)
-{
-    const struct cs_sizing *const designs[2] = {one, other};
-    const struct cs_target_rows rows = find_rows(words, designs, CS_SIZING_AVAILABILITY);
-    bool same = true;
-    for (const struct cs_target_row *it = rows.list; same && it < rows.list + rows.count; it++) {
-        same = it->standings[0] != CS_STANDING_NONE && it->standings[1] != CS_STANDING_NONE &&
-               strcmp(it->target, cs_say_demand(words, it->services[1], it->kind)) == 0;
-    }
-    return same;
-}
-
 struct cs_target_rows cs_select_targets(const struct cs_document *words,
                                         const struct cs_sizing *const *designs,
                                         enum cs_sizing_target_kind from)

@@ -64,11 +64,6 @@ const char *cs_service_outages(const struct cs_document *words,
                                         : "?";
 }
 
-bool cs_is_significant(enum cs_sizing_means means)
-{
-    return means == CS_MEANS_LESS || means == CS_MEANS_MORE;
-}
-
 const char *cs_service_difference(const struct cs_document *words,
                                   const struct cs_sizing_service *const *services,
                                   enum cs_sizing_means means)
