@@ -26,11 +26,4 @@ const struct cs_side_effects *cs_side_effects_ask(struct cs_side_effect_tests *t
 CS_MUST_USE bool cs_side_effects_find(struct cs_side_effect_tests *tests,
                                       const struct cs_workers *workers);
 
-/* The failure in the catalogue of one design that stands for `fault` of another design: the one of
- * the same name, or that of a witness, storage controller or node which replaces another part.
- * NULL: none. */
-const struct cs_operation *cs_same_fault(const struct cs_catalogue *catalogue,
-                                         const struct cs_design *other,
-                                         const struct cs_operation *fault);
-
 #endif

@@ -6,7 +6,9 @@
 #include "study/advice/finders.h"
 #include "study/advice/guidance.h"
 #include "study/advice/trials.h"
+#include "study/evaluation/failures/difference.h"
 #include "study/evaluation/failures/table.h"
+#include "study/faults/counterparts.h"
 #include "study/side_effects.h"
 
 enum {
@@ -15,13 +17,12 @@ enum {
     REPLICATIONS = 3 /* in each of which a change must help: it may only have shifted the timing */
 };
 
-/* The design with a change, or without any. */
+/* The design with a change. */
 struct design {
     struct cs_changes changes;
-    struct cs_scenario scenario;          /* its design is NULL if the change can't be made */
-    const struct cs_catalogue *catalogue; /* NULL for the design as it is */
-    struct cs_simulator *simulator;       /* NULL while it is closed */
-    struct cs_arena *arena;               /* of those two, in a changed design */
+    /* Its design is NULL if the change can't be made. Its arena is NULL while it is closed. */
+    struct cs_bench bench;
+    const struct cs_catalogue *catalogue; /* of that arena */
     bool is_reviewed;
     struct cs_review_change review;
     struct design *next;
@@ -34,7 +35,8 @@ struct advisor {
     const struct cs_weak_search *search;
     const struct cs_weak_points *points;
     const struct cs_review *review;
-    struct design own, *changed;
+    struct cs_bench own;
+    struct design *changed;
     struct cs_side_effect_tests *tests;
     struct cs_advice_list *lists; /* by finding */
     const char **forbidden;       /* as well */
@@ -48,26 +50,27 @@ struct row {
     const struct cs_scenario *scenario;
     const struct cs_story *story;
     const struct cs_outages *outages;
+    struct cs_runs *runs; /* of the design as it is */
 };
 
 /* ---- Changed designs ---- */
 
 static void close_design(struct design *design)
 {
-    if (design->simulator != NULL) {
-        cs_simulator_free(design->simulator);
-        cs_arena_free(design->arena);
-        design->simulator = NULL;
+    if (design->bench.arena != NULL) {
+        cs_bench_close(&design->bench);
+        cs_arena_free(design->bench.arena);
+        design->bench.arena = NULL;
     }
 }
 
 static void open_design(struct design *design)
 {
-    if (design->simulator == NULL && design->scenario.design != NULL) {
-        design->arena = cs_arena_new(CS_MEMORY_MOST);
-        design->catalogue = cs_catalogue_of(design->arena, design->scenario.design);
-        design->simulator = cs_simulator_new(design->arena, &design->scenario,
-                                             2 * design->catalogue->most_steps);
+    struct cs_bench *bench = &design->bench;
+    if (bench->arena == NULL && bench->scenario.design != NULL) {
+        bench->arena = cs_arena_new(CS_MEMORY_MOST);
+        design->catalogue = cs_catalogue_of(bench->arena, bench->scenario.design);
+        bench->room = 2 * design->catalogue->most_steps;
     }
 }
 
@@ -82,9 +85,9 @@ static struct design *design_with(struct advisor *advisor, struct cs_changes cha
     if (design == NULL) {
         design = CS_NEW(advisor->scratch, struct design);
         design->changes = changes;
-        design->scenario = advisor->own.scenario;
-        design->scenario.design = cs_source_design(advisor->scratch, advisor->source, changes,
-                                                   NULL);
+        design->bench.scenario = advisor->own.scenario;
+        design->bench.scenario.design = cs_source_design(advisor->scratch, advisor->source, changes,
+                                                         NULL);
     }
     *place = design->next;
     design->next = advisor->changed;
@@ -113,38 +116,26 @@ static bool is_accepted(const struct advisor *advisor, struct design *design,
 
 /* ---- Replays without a trace ---- */
 
-/* False if the design lacks one of the row's failures. */
-static bool replay(const struct advisor *advisor, const struct design *design,
-                   const struct row *row, uint32_t replication)
+/* The row's failures in a changed design; false if it lacks one. */
+static bool find_runs(const struct advisor *advisor, struct design *design, const struct row *row,
+                      struct cs_runs *runs)
 {
-    cs_simulator_place(design->simulator, row->variant.placement);
-    cs_simulator_begin(design->simulator, row->variant.replication + replication);
-    for (size_t i = 0; i < row->variant.n_faults; i++) {
-        struct cs_injection fault = row->variant.faults[i];
-        if (design->catalogue != NULL) {
-            fault.operation = cs_same_fault(design->catalogue, advisor->own.scenario.design,
-                                            fault.operation);
-        }
-        if (fault.operation == NULL) {
-            return false;
-        }
-        cs_simulator_inject(design->simulator, fault);
+    struct cs_arena *arena = row->story->arena;
+    struct cs_injection *faults = CS_COPY_ARRAY(arena, row->variant.faults, row->variant.n_faults);
+    bool has = design->bench.arena != NULL;
+    for (size_t i = 0; has && i < row->variant.n_faults; i++) {
+        faults[i].operation = cs_same_fault(design->catalogue, advisor->own.scenario.design,
+                                            faults[i].operation);
+        has = faults[i].operation != NULL;
     }
-    return cs_simulator_advance(design->simulator, row->variant.until);
+    *runs = (struct cs_runs){.arena = arena, .bench = &design->bench, .variant = row->variant};
+    runs->variant.faults = faults;
+    return has;
 }
 
-static struct cs_downtime downtime_of(const struct design *design,
-                                      const struct cs_weak_service *service)
-{
-    int place = cs_measures_find(cs_simulator_measures(design->simulator), service->id);
-    return place == CS_NONE ? (struct cs_downtime){0}
-                            : cs_simulator_downtime(design->simulator, place);
-}
-
-/* Whether, after a replay, a service is notably worse off that is at least as important as the
- * row's. */
-static bool harms_others(const struct advisor *advisor, const struct design *design,
-                         const struct row *row)
+/* Whether a service is notably worse off that is at least as important as the row's. */
+static bool harms_others(const struct advisor *advisor, const struct row *row,
+                         struct cs_runs *after)
 {
     const struct cs_weak_finding *finding = row->finding;
     for (size_t i = 0; i < advisor->points->n_services; i++) {
@@ -154,7 +145,7 @@ static bool harms_others(const struct advisor *advisor, const struct design *des
             before += finding->outages[j].service == service ? finding->outages[j].downtime : 0;
         }
         if (service->rank <= row->outage->service->rank &&
-            cs_is_notable(downtime_of(design, service).total - before, before)) {
+            cs_is_notable(cs_outcome_in(after, 0, service->id).total - before, before)) {
             return true;
         }
     }
@@ -169,32 +160,29 @@ static bool is_removed(const struct row *row, struct cs_downtime after)
     return !after.lasts && (row->outage->lasts || !cs_is_notable(after.total - alone, alone));
 }
 
-/* Whether the last replay of the design as it is lost quorum, where the row only ran out of nodes:
- * which of two nodes keeps its vote is a matter of chance. */
-static bool has_other_cause(const struct advisor *advisor, const struct row *row)
+/* Whether a run of the design as it is lost quorum, where the row only ran out of nodes: which of
+ * two nodes keeps its vote is a matter of chance. */
+static bool has_other_cause(const struct advisor *advisor, const struct row *row, uint32_t run)
 {
     int cluster = advisor->search->cluster;
     return cluster != CS_NONE && strcmp(row->finding->cause, "no-other-node") == 0 &&
-           cs_simulator_downtime(advisor->own.simulator, cluster).lasts;
+           cs_outcomes_in(row->runs, run)[cluster].lasts;
 }
 
 /* With other random durations the row may not occur at all; where it does, the change must help. */
-static bool helps_again(const struct advisor *advisor, const struct design *design,
-                        const struct row *row, cs_time gain)
+static bool helps_again(const struct advisor *advisor, const struct row *row,
+                        struct cs_runs *changed, cs_time gain)
 {
     const struct cs_weak_outage *outage = row->outage;
-    for (uint32_t i = 1; i < REPLICATIONS; i++) {
-        if (!replay(advisor, &advisor->own, row, i) || !replay(advisor, design, row, i)) {
-            return false;
-        }
-        cs_time before = downtime_of(&advisor->own, outage->service).total;
-        cs_time after = downtime_of(design, outage->service).total;
-        cs_time enough = outage->downtime - gain / 2;
-        if (after > enough && before - after < gain / 2 && !has_other_cause(advisor, row)) {
-            return false;
-        }
+    bool helps = true;
+    for (uint32_t i = 1; helps && i < REPLICATIONS; i++) {
+        const cs_time before = cs_outcome_in(row->runs, i, outage->service->id).total;
+        const cs_time after = cs_outcome_in(changed, i, outage->service->id).total;
+        helps = !row->runs->is_stuck && !changed->is_stuck &&
+                (after <= outage->downtime - gain / 2 || before - after >= gain / 2 ||
+                 has_other_cause(advisor, row, i));
     }
-    return true;
+    return helps;
 }
 
 static bool meets_target(const struct cs_weak_outage *outage, struct cs_downtime after)
@@ -207,21 +195,23 @@ static bool try_change(struct advisor *advisor, const struct row *row, struct cs
 {
     const struct cs_weak_outage *outage = row->outage;
     struct design *design = design_with(advisor, trial->candidate->changes);
-    if (design->simulator == NULL || !replay(advisor, design, row, 0)) {
+    struct cs_runs changed;
+    if (!find_runs(advisor, design, row, &changed)) {
         return false;
     }
-    trial->scenario = &design->scenario;
-    *trial->downtime = downtime_of(design, outage->service);
+    trial->scenario = &design->bench.scenario;
+    *trial->downtime = cs_outcome_in(&changed, 0, outage->service->id);
     trial->gain = outage->downtime - trial->downtime->total;
     trial->fixes = is_removed(row, *trial->downtime);
     for (size_t i = 0; i < row->finding->n_outages; i++) {
         const struct cs_weak_outage *each = &row->finding->outages[i];
-        trial->saved += each->downtime - downtime_of(design, each->service).total;
+        trial->saved += each->downtime - cs_outcome_in(&changed, 0, each->service->id).total;
     }
-    return (cs_is_notable(trial->gain, outage->downtime) || trial->downtime->total == 0 ||
+    return !changed.is_stuck &&
+           (cs_is_notable(trial->gain, outage->downtime) || trial->downtime->total == 0 ||
             meets_target(outage, *trial->downtime)) &&
-           !harms_others(advisor, design, row) && helps_again(advisor, design, row, trial->gain) &&
-           is_accepted(advisor, design, trial);
+           !harms_others(advisor, row, &changed) &&
+           helps_again(advisor, row, &changed, trial->gain) && is_accepted(advisor, design, trial);
 }
 
 /* ---- Rows ---- */
@@ -436,6 +426,8 @@ static bool advise_row(void *context, size_t job, const void *result)
 {
     struct advisor *advisor = context;
     struct row row = *(const struct row *)result;
+    row.runs = &(struct cs_runs){
+        .arena = row.story->arena, .bench = &advisor->own, .variant = row.variant};
     const struct cs_weak_outage *outages = row.finding->outages;
     struct cs_advice_list *advice = &advisor->lists[job];
     advice->list = CS_NEW_ARRAY(advisor->arena, struct cs_advice, CS_ADVICE_SHOWN + 2);
@@ -506,10 +498,11 @@ bool cs_advise_weak_points(struct cs_arena *arena, const struct cs_source *sourc
         .search = search,
         .points = points,
         .review = cs_source_review(scratch, source, CS_NO_CHANGES, NULL),
-        .own = {.scenario = *cs_weak_replay(scratch, search, points->findings).scenario},
+        .own = {.arena = scratch,
+                .scenario = *cs_weak_replay(scratch, search, points->findings).scenario},
         .lists = CS_NEW_ARRAY(arena, struct cs_advice_list, points->n_findings),
         .forbidden = CS_NEW_ARRAY(scratch, const char *, points->n_findings)};
-    advisor.own.simulator = cs_simulator_new(scratch, &advisor.own.scenario, most_steps(&advisor));
+    advisor.own.room = most_steps(&advisor);
     advisor.tests = cs_side_effect_tests_new(arena, &advisor.own.scenario);
     const struct cs_batch batch = {
         .count = points->n_findings, .run = trace_row, .take = advise_row, .context = &advisor};
@@ -520,8 +513,8 @@ bool cs_advise_weak_points(struct cs_arena *arena, const struct cs_source *sourc
         points->findings[i].forbidden = advisor.forbidden[i];
     }
     points->backups = advise_backups(&advisor);
-    advisor.own.next = advisor.changed;
-    for (struct design *design = &advisor.own; design != NULL; design = design->next) {
+    cs_bench_close(&advisor.own);
+    for (struct design *design = advisor.changed; design != NULL; design = design->next) {
         close_design(design);
     }
     cs_arena_free(scratch);

@@ -8,7 +8,7 @@
 #include "study/advice/trials.h"
 #include "study/evaluation/failures/unstored.h"
 #include "study/evaluation/standings.h"
-#include "study/side_effects.h"
+#include "study/faults/counterparts.h"
 #include "study/weak_points/search.h"
 
 struct rerun {

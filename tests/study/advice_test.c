@@ -5,6 +5,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
+#include "study/faults/counterparts.h"
 #include "study/side_effects.h"
 #include "tests/size.h"
 #include "tests/study/support.h"

@@ -6,7 +6,7 @@
 #include "models/actions/hazards.h"
 #include "scenarios/reader/load.h"
 #include "study/faults/catalogue.h"
-#include "study/side_effects.h"
+#include "study/faults/counterparts.h"
 #include "study/what_if.h"
 #include "tests/study/support.h"
 
