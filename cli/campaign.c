@@ -89,7 +89,6 @@ static int command(const struct cs_args *args)
     }
     if (status == CS_EXIT_HELD) {
         bool is_part = p.plan.part != NULL || p.plan.checkpoint != NULL || ranks.mpi != NULL;
-        p.plan.followed = !is_part && cs_years_wants_advice(args) ? CS_ADVICE_YEARS : 0;
         cs_years_begin(&years, args->arena, p.scenario, &p.plan);
         if (is_part) {
             cs_parts_identify(&years, args, p.source);

@@ -42,10 +42,9 @@ CS_MUST_USE bool cs_advise_run(const struct cs_advised_run *run, const struct cs
 /* ---- Campaigns ---- */
 
 /* Finds what significantly shortens the downtime of each subject that misses its target, or else
- * of the headline. Each recommendation was a campaign of
- * the same years, with the same failures. `years` is of the source, is complete, came to `sizing`,
- * and follows its replications (cs_plan_of_years.followed). The list is its arena's; *advice is
- * NULL if the campaign is too long. */
+ * of the headline. Each recommendation was a campaign of the same years. `years` is of the source,
+ * is complete, and came to `sizing`. The list is its arena's; *advice is NULL if the campaign is
+ * too long. */
 CS_MUST_USE bool cs_advise_years(const struct cs_source *source, const struct cs_years *years,
                                  const struct cs_sizing *sizing,
                                  const struct cs_advice_list **advice);

@@ -35,23 +35,6 @@ struct cs_combination *cs_combination_new(struct cs_arena *arena,
 
 /* ---- Eligibility ---- */
 
-/* A design that has lost a service has no downtime of it, and is no better for that. */
-static bool has_services(struct cs_arena *arena, const struct cs_search *search,
-                         struct cs_changes changes)
-{
-    const struct cs_goals *goals = &search->evaluator->goals;
-    const struct cs_campaign *campaign = cs_campaign_new(
-        arena, cs_source_campaign(arena, search->upgrades->source, changes, NULL),
-        &(const struct cs_campaign_options){0});
-    bool has = true;
-    for (size_t s = 0; s < goals->n_subjects; s++) {
-        for (size_t m = 0; m < goals->subjects[s].n_services; m++) {
-            has = has && cs_campaign_find(campaign, goals->subjects[s].services[m]) != CS_NONE;
-        }
-    }
-    return has;
-}
-
 /* Only a change of the user's own can remove a service. */
 static bool is_eligible(const struct cs_search *search, struct cs_changes changes, bool has_users)
 {
@@ -61,7 +44,9 @@ static bool is_eligible(const struct cs_search *search, struct cs_changes change
     const bool is = review != NULL && review->design != NULL &&
                     !cs_spares_witness(search->design, review->design) &&
                     cs_new_error(search->review, review) == NULL &&
-                    (!has_users || has_services(arena, search, changes));
+                    (!has_users ||
+                     cs_has_subjects(&search->evaluator->goals,
+                                     cs_source_campaign(arena, source, changes, NULL)));
     cs_arena_free(arena);
     return is;
 }

@@ -110,13 +110,11 @@ const struct cs_confirmed *cs_search_confirm(struct cs_search *search, cs_upgrad
     return search->confirmed;
 }
 
-/* Raises the effort if the screening has another verdict on a limit, or lacks so much of a downtime
- * that overlapping failures must matter; rare ones need the years of the confirmation. A fifth and
- * a minute are assumed to be much. */
+/* Raises the effort if the screening has another verdict on a limit, or another downtime. Rare
+ * overlaps of failures need the years of the confirmation. */
 static bool look_closer(struct cs_search *search, const struct cs_screened *screened,
                         const struct cs_confirmed *confirmed)
 {
-    const double much = 0.2;
     const double years = confirmed->evaluation->sizing->years;
     const struct cs_effort before = search->effort;
     const struct cs_goals *goals = &search->evaluator->goals;
@@ -125,11 +123,9 @@ static bool look_closer(struct cs_search *search, const struct cs_screened *scre
                                        (screened->combination->standings[g].all.n_missed_by > 0);
     }
     for (size_t v = 0; v < search->problem.n_goals; v++) {
-        const struct cs_estimate *it =
-            &confirmed->evaluation->downtimes[search->criteria[v].subject];
-        const double margin = fmax(much * it->value, (double)CS_MINUTE);
-        if (search->criteria[v].is_downtime && it->known &&
-            (screened->values[v] < it->low - margin || screened->values[v] > it->high + margin)) {
+        const struct cs_estimate it = confirmed->evaluation->downtimes[search->criteria[v].subject];
+        if (search->criteria[v].is_downtime &&
+            !cs_screening_fits(screened->values[v], it, CS_MINUTE)) {
             search->effort.downtime = CS_BY_FEW_YEARS;
             search->effort.years = before.years == 0 ? CS_FEW_YEARS
                                    : before.years == CS_FEW_YEARS

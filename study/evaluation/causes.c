@@ -163,16 +163,36 @@ static double variance_of(const struct cs_causes *one, const struct cs_causes *o
     return sum;
 }
 
+/* Of the downtime: a step of an assessment shows such a gain however few outages it has. */
+#define LARGE 0.1
+
+/* Whether the difference is negligible, or within two standard deviations. */
+static bool is_slight(const struct cs_causes *from, const struct cs_causes *to)
+{
+    const double deviations = 2.0;
+    const double size = fabs(from->downtime_us.value - to->downtime_us.value);
+    return size * CS_SIZING_HARDLY <= from->downtime_us.value ||
+           (size < 20.0 * CS_SECOND && size < LARGE * from->downtime_us.value) ||
+           size * size <= deviations * deviations * (variance_of(from, to) + variance_of(to, from));
+}
+
 bool cs_is_same_downtime(const struct cs_causes *from, const struct cs_causes *to)
 {
-    const double large = 0.1; /* of the downtime: such a gain is shown however few outages it has */
-    const double deviations = 2.0;
-    double gain = from->downtime_us.value - to->downtime_us.value;
-    double size = gain < 0.0 ? -gain : gain;
-    if (gain > large * from->downtime_us.value) {
-        return false;
-    }
-    return size * CS_SIZING_HARDLY <= from->downtime_us.value ||
-           (size < 20.0 * CS_SECOND && size < large * from->downtime_us.value) ||
-           size * size <= deviations * deviations * (variance_of(from, to) + variance_of(to, from));
+    return from->downtime_us.value - to->downtime_us.value <= LARGE * from->downtime_us.value &&
+           is_slight(from, to);
+}
+
+double cs_gain_of(const struct cs_causes *from, const struct cs_causes *to, bool has_same_failures)
+{
+    const struct cs_estimate more = cs_unpaired_difference(from->downtime_us, to->downtime_us);
+    const bool is_real = cs_sizing_weigh(&more, from->downtime_us.value) == CS_MEANS_LESS ||
+                         (has_same_failures && more.known && !is_slight(from, to));
+    return is_real && more.value < 0.0 ? -more.value : 0.0;
+}
+
+bool cs_screening_fits(double screened_us, struct cs_estimate confirmed, cs_time slack)
+{
+    const double margin = fmax(0.2 * confirmed.value, (double)slack);
+    return !confirmed.known ||
+           (screened_us >= confirmed.low - margin && screened_us <= confirmed.high + margin);
 }

@@ -33,4 +33,12 @@ struct cs_cause_kind cs_cause_named(const struct cs_causes *causes, const char *
  * chance. */
 bool cs_is_same_downtime(const struct cs_causes *from, const struct cs_causes *to);
 
+/* The downtime a year that a change saves; 0 if that is negligible, or may be chance. Campaigns
+ * have the same failures if they have the same seed, method and warm-up. */
+double cs_gain_of(const struct cs_causes *from, const struct cs_causes *to, bool has_same_failures);
+
+/* Whether a screened downtime is near enough to the confirmed one to rank designs: within a fifth,
+ * which is assumed, or within `slack`. If it isn't, overlapping failures must matter. */
+bool cs_screening_fits(double screened_us, struct cs_estimate confirmed, cs_time slack);
+
 #endif

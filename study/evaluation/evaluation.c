@@ -161,6 +161,21 @@ struct cs_sizing *cs_full_sizing(const struct cs_evaluation *evaluation)
 
 /* ---- The evaluation ---- */
 
+bool cs_has_subjects(const struct cs_goals *goals, const struct cs_scenario *scenario)
+{
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    const struct cs_campaign *campaign = cs_campaign_new(arena, scenario,
+                                                         &(const struct cs_campaign_options){0});
+    bool has = true;
+    for (size_t s = 0; s < goals->n_subjects; s++) {
+        for (size_t m = 0; m < goals->subjects[s].n_services; m++) {
+            has = has && cs_campaign_find(campaign, goals->subjects[s].services[m]) != CS_NONE;
+        }
+    }
+    cs_arena_free(arena);
+    return has;
+}
+
 struct order {
     struct cs_arena *arena;
     const struct cs_evaluator *evaluator;

@@ -51,9 +51,13 @@ struct cs_evaluation {
     struct cs_kept_years *years;
 };
 
-/* The source's design with the changes, which must load. The result is the arena's; NULL when the
- * user interrupted it. With cs_serial_workers, any thread may call it. A key in the memo of
- * the workers is that of cs_memo_of_design. */
+/* Whether a campaign of the scenario measures all services of the subjects. A design that has lost
+ * one has no downtime of it, and is no better for that. */
+bool cs_has_subjects(const struct cs_goals *goals, const struct cs_scenario *scenario);
+
+/* The source's design with the changes, which must load and have the subjects. The result is the
+ * arena's; NULL when the user interrupted it. With cs_serial_workers, any thread may call it. A key
+ * in the memo of the workers is that of cs_memo_of_design. */
 const struct cs_evaluation *cs_evaluate(struct cs_arena *arena,
                                         const struct cs_evaluator *evaluator,
                                         const struct cs_source *source, struct cs_changes changes,

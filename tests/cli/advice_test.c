@@ -314,9 +314,30 @@ Test(advice, a_campaign_does_not_recommend_a_witness_that_cannot_fail)
         "--set ForcingDelay=never "
         "--set \"Failures={Defaults:false,DiskFailure:{Every:exponential(20d),Repair:10d},"
         "ServerHardware:{Every:exponential(100d)}$share}\" >t; "
-        "jq -c '[.recommendations[].title]' r.json; done");
+        "jq -c '[.recommendations[].title | select(test(\"share\"))]' r.json; done");
     cr_expect_str_eq(outcome->out, "[]\n[\"Use a file share witness\"]\n", "%s%s", outcome->out,
                      outcome->err);
+    free(outcome);
+}
+
+/* Single failures have half of its 20 s a year, and a third node shortens none of them. */
+Test(advice, a_campaign_finds_what_helps_only_against_overlapping_failures)
+{
+    cJSON *json = json_of("@ campaign " LIBRARY "designs/two-node.json --years 2000 --set "
+                          "'Failures={Defaults:false,ServerHardware:{Every:exponential(5y),"
+                          "Repair:exponential(1d)}}' --report r.json >o; cat r.json");
+    const cJSON *list = cJSON_GetObjectItem(json, "recommendations");
+    cr_expect_str_eq(text_of(cJSON_GetArrayItem(list, 0), "id"), "node");
+    cJSON_Delete(json);
+}
+
+Test(advice, a_campaign_says_once_that_no_change_meets_the_target)
+{
+    struct outcome *outcome = shell(
+        "for target in 99.999 99.96; do @ campaign " LIBRARY "designs/xprotect.json --years 100 "
+        "--target \"Log in=$target%\" --report r.md >o; "
+        "grep -c 'none alone meets a missed target' r.md; grep -c 'No further target' r.md; done");
+    cr_expect_str_eq(outcome->out, "1\n0\n0\n1\n", "%s%s", outcome->out, outcome->err);
     free(outcome);
 }
 

@@ -366,6 +366,22 @@ static bool is_same(struct cs_causes from, struct cs_causes to)
     return cs_is_same_downtime(&from, &to);
 }
 
+/* In seconds. Both intervals are so wide that they show no gain. */
+static double gain_of(struct cs_causes from, struct cs_causes to, bool has_same_failures)
+{
+    from.downtime_us = (struct cs_estimate){from.downtime_us.value, 0, 1e11, true};
+    to.downtime_us = (struct cs_estimate){to.downtime_us.value, 0, 1e11, true};
+    return cs_gain_of(&from, &to, has_same_failures) / CS_SECOND;
+}
+
+Test(assessing, a_gain_needs_enough_outages_and_the_same_failures)
+{
+    cr_expect_eq(gain_of(causes_of(300, 50, 6000), causes_of(0, 0, 6000), true), 300.0);
+    cr_expect_eq(gain_of(causes_of(300, 50, 6000), causes_of(0, 0, 6000), false), 0.0);
+    cr_expect_eq(gain_of(causes_of(3000, 2, 6000), causes_of(0, 0, 6000), true), 0.0);
+    cr_expect_eq(gain_of(causes_of(0, 0, 6000), causes_of(300, 50, 6000), true), 0.0);
+}
+
 Test(assessing, a_difference_is_the_same_if_it_is_negligible_or_rests_on_few_outages)
 {
     cr_expect(is_same(causes_of(100, 500, 500), causes_of(104, 500, 500)));

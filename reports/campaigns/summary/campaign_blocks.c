@@ -92,8 +92,14 @@ static void tell_causes(struct cs_document *document, const struct cs_campaign_s
 static void tell_advice(struct cs_document *document, const struct cs_campaign_summary *summary,
                         const struct cs_advice_list *advice)
 {
-    cs_summary_section(document, "advice", cs_doc_fixed(document, CS_T_RECOMMENDATIONS),
-                       cs_doc_fixed(document, CS_T_FRONT_ADVICE_NOTE));
+    bool fixes_any = false;
+    for (size_t i = 0; i < advice->count && i < CS_MOST_RECOMMENDATIONS; i++) {
+        fixes_any = fixes_any || advice->list[i].fixes > 0;
+    }
+    const bool is_in_vain = summary->n_missed > 0 && !fixes_any;
+    cs_summary_section(
+        document, "advice", cs_doc_fixed(document, CS_T_RECOMMENDATIONS),
+        cs_doc_fixed(document, is_in_vain ? CS_T_FRONT_ADVICE_IN_VAIN : CS_T_FRONT_ADVICE_NOTE));
     cs_doc_recommendations(document);
     for (size_t i = 0; i < advice->count && i < CS_MOST_RECOMMENDATIONS; i++) {
         const struct cs_advice *it = &advice->list[i];
@@ -107,9 +113,10 @@ static void tell_advice(struct cs_document *document, const struct cs_campaign_s
                                  ? CS_SAID(document, CS_T_FRONT_HOLDS_IN,
                                            {"cases", cs_say_cases(document, 1.0 - it->doubt)})
                                  : NULL;
-        cs_tell_cell(
-            document,
-            cs_join(document, cs_doc_advice_effect(document, it, summary->n_missed), " ", chance));
+        cs_tell_cell(document,
+                     cs_join(document,
+                             cs_doc_advice_effect(document, it, is_in_vain ? 0 : summary->n_missed),
+                             " ", chance));
         cs_doc_add(document, advice->list[i].drawback, CS_INK_FAINT, 0);
     }
 }
