@@ -42,8 +42,8 @@ function namedByCheck({ design, flaw }, expect) {
     // A third node is a third vote, too, but worth it only at a lower price than the witness.
     const price = (/** @type {string} */ id) => Number(`${design.content().Costs?.[id]}`.replace('EUR', ''));
     const takesNode = flaw.name === 'no witness' && price('node') < price('witness');
-    const words = takesNode ? /Add\s+(another\s+node|a\s.*witness)/ : flaw.words;
-    expect(finding && words.test(screen.text), `${flaw.name} is not on the first screen`, screen);
+    const isNamed = flaw.words.test(screen.text) || (takesNode && /Add\s+another\s+node/.test(screen.text));
+    expect(finding && isNamed, `${flaw.name} is not on the first screen`, screen);
     const above = check.findings.find((/** @type {Json} */ other) =>
         other.severity === 'advice' && other.number < finding?.number);
     expect(!above, `${flaw.name} comes after the recommendation ${above?.check}`, screen);
