@@ -405,6 +405,10 @@ static bool is_uneven(const struct cs_design *design)
 static void split(const struct opinion *o, const struct cs_sizing_service *service, int s,
                   struct cs_state_parts *parts)
 {
+    parts->lacks_waits = o->campaign->scenario->design->takeover_failure_ppm > 0;
+    for (int i = o->states->n_lasting; i < o->states->n; i++) {
+        parts->lacks_waits |= share(o, struck(o, 0, i), s).out > 0.0;
+    }
     parts->late = 0.0;
     if (!service->has_exact) {
         double soon = expect(o, s, parts).downtime;

@@ -31,7 +31,6 @@ struct cs_uncertainty {
     const struct cs_states *states;
     struct cs_inputs inputs;
     bool lacks_overlaps; /* and nothing else */
-    bool lacks_waits;    /* after takeovers that fail, which grow with the rates alone */
     double *factors;     /* by input: so many times as long is its time at present */
     struct lump *lumps;
     struct term *terms;
@@ -49,7 +48,8 @@ struct cs_rescaling {
     double scale;          /* of their sum */
     double planned;
     double overlaps;
-    double *shares; /* of those, by `firsts` */
+    bool lacks_waits; /* as in struct cs_state_parts: `overlaps` then grow with the rates alone */
+    double *shares;   /* of those, by `firsts` */
 };
 
 static const struct cs_hazard *hazard_of(const struct cs_uncertainty *u, int failure)
@@ -141,9 +141,7 @@ struct cs_uncertainty *cs_uncertainty_new(struct cs_arena *arena,
                                  .design = campaign->scenario->design,
                                  .states = states,
                                  .inputs = cs_inputs_of(arena, campaign->scenario->design, states),
-                                 .lacks_overlaps = is_chain && states->depth == 1,
-                                 .lacks_waits = campaign->scenario->design->takeover_failure_ppm >
-                                                0};
+                                 .lacks_overlaps = is_chain && states->depth == 1};
     u->factors = CS_NEW_ARRAY(arena, double, (size_t)u->inputs.count);
     find_terms(u, time);
     return u;
@@ -212,12 +210,12 @@ static double downtime(const struct cs_rescaling *it)
     }
     for (int k = 0; it->overlaps > 0.0 && k < u->n_firsts; k++) {
         const int i = u->firsts[k];
-        const double more = u->lacks_waits ? 1.0 / u->factors[u->inputs.every[i]] : exposure(u, i);
+        const double more = it->lacks_waits ? 1.0 / u->factors[u->inputs.every[i]] : exposure(u, i);
         overlapping += it->shares[k] > 0.0 ? it->shares[k] * more : 0.0;
     }
     /* Of states beyond one failure, the sum of all probabilities has only a part. */
     sum = (sum > 0.0 ? it->scale * sum / (u->states->depth > 1 ? time : 1.0) : 0.0) +
-          it->overlaps * overlapping * (u->lacks_waits ? 1.0 : overlapping) + it->planned;
+          it->overlaps * overlapping * (it->lacks_waits ? 1.0 : overlapping) + it->planned;
     return sum < (double)CS_YEAR ? sum : (double)CS_YEAR;
 }
 
@@ -302,6 +300,7 @@ static void fit(struct cs_rescaling *it, const struct cs_state_parts *parts,
 {
     const struct cs_estimate *found = &service->downtime_us;
     know_all(it->of);
+    it->lacks_waits = parts->lacks_waits;
     const double chain = downtime(it);
     const double planned = (double)service->planned_us;
     double wanted = chain;
@@ -312,7 +311,7 @@ static void fit(struct cs_rescaling *it, const struct cs_state_parts *parts,
     /* Neither the error of the simulation is a sign of overlaps, nor that of the chain, whose short
      * outages are means of a few tries. */
     const double single = chain * 1.02 * (found->low > 0.0 ? found->value / found->low : 1.0);
-    if ((it->of->lacks_overlaps || it->of->lacks_waits) && wanted > single &&
+    if ((it->of->lacks_overlaps || it->lacks_waits) && wanted > single &&
         share_overlaps(it, parts, service)) {
         it->overlaps = wanted - single;
     }

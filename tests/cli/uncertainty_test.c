@@ -24,6 +24,15 @@ Test(uncertain, the_chances_of_the_ways_add_up_and_one_that_misses_is_no_rival)
            0, "[100,true]");
 }
 
+Test(uncertain, a_wait_for_the_operator_grows_with_the_rates_and_not_with_their_square)
+{
+    expect("@ init design d.json --template generic --racks 2 --switches 2 >o; @ assess d.json "
+           "--set 'Groups[App].Resources[App Service].RestartAction=0' --years 1000 --budget 0 "
+           "--json | jq -r '.sensitivity[0:2] | \"ratio \\(.[0].before_us / .[1].before_us | "
+           "round).\"'",
+           0, "ratio 9.");
+}
+
 Test(uncertain, experience_moves_a_rate_and_narrows_its_range)
 {
     expect(DESIGN
