@@ -134,10 +134,13 @@ static void find_options(struct advisor *advisor)
 
 /* ---- Screening ---- */
 
-/* It repeats the campaign as `campaign` with the same options would. That judges the limits. */
+/* It repeats the campaign as `campaign` with the same options would. That judges the limits, so its
+ * list of goals is empty. */
 static struct cs_evaluator evaluator_of(const struct advisor *advisor)
 {
-    struct cs_evaluator it = {.goals = {.subjects = advisor->aims, .n_subjects = advisor->n_aims},
+    struct cs_evaluator it = {.goals = {.list = CS_NEW(advisor->arena, struct cs_goal),
+                                        .subjects = advisor->aims,
+                                        .n_subjects = advisor->n_aims},
                               .plan = *advisor->years->plan};
     it.plan.replications = advisor->years->part.replications;
     it.plan.is_fitted = false;
@@ -173,14 +176,15 @@ static const void *screen_option(void *context, size_t job, struct cs_arena *are
     return screen(arena, advisor, advisor->options[job].trial.candidate->changes);
 }
 
-/* These gains only choose what is confirmed, so they need not be significant. */
+/* These gains only choose what is confirmed, so they need not be significant. Each must be twice
+ * what is negligible: the screening is assumed to err by that much. */
 static bool take_gains(void *context, size_t job, const void *result)
 {
     struct advisor *advisor = context;
     const struct cs_causes *after = result;
     for (size_t i = 0; after != NULL && i < advisor->n_aims; i++) {
         const double gain = advisor->screened[i].downtime_us.value - after[i].downtime_us.value;
-        if (gain * CS_SIZING_HARDLY >= figures_of(advisor, i)->downtime_us.value) {
+        if (gain * CS_SIZING_HARDLY >= 2.0 * figures_of(advisor, i)->downtime_us.value) {
             advisor->options[job].gains[i] = (cs_time)ceil(gain);
         }
     }
