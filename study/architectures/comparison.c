@@ -116,9 +116,7 @@ struct cs_compared_ways cs_ways_compare(struct cs_arena *arena,
 {
     const struct cs_compared_ways nothing = {0};
     struct cs_search *own = cs_search_as_designed(arena, request);
-    const struct cs_confirmed *answer = own == NULL ? NULL : cs_search_best(own);
-    struct cs_ways *ways = answer == NULL ? NULL
-                                          : cs_ways_find(own, answer, request->plan.options.about);
+    struct cs_ways *ways = own == NULL ? NULL : cs_ways_find(own, request->plan.options.about);
     for (size_t i = 0; ways != NULL && i < ways->count; i++) {
         ways = complete(arena, &ways->found[i], request) ? ways : NULL;
     }

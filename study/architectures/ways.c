@@ -77,22 +77,6 @@ static struct cs_upgrade priced_for(const struct cs_way *way, struct cs_upgrade 
     return change;
 }
 
-/* Gives the upgrades their prices in the way, and what it leaves of the budget. Returns whether a
- * price differs. */
-static bool fit_upgrades(const struct finding *f, struct cs_found_way *it,
-                         struct cs_upgrades *upgrades)
-{
-    struct cs_upgrade *list = CS_NEW_ARRAY(f->arena, struct cs_upgrade, upgrades->count + 1);
-    bool differs = false;
-    for (size_t i = 0; i < upgrades->count; i++) {
-        list[i] = priced_for(&it->built.way, upgrades->list[i]);
-        differs |= list[i].price.purchases != upgrades->list[i].price.purchases;
-    }
-    upgrades->list = list;
-    upgrades->budget.cents = apply_budget(f, it);
-    return differs;
-}
-
 static void set_figures(const struct finding *f, struct cs_found_way *it,
                         const struct cs_combination *changes,
                         const struct cs_evaluation *evaluation)
@@ -125,17 +109,34 @@ static cs_upgrade_set conversions(const struct cs_upgrades *upgrades)
     return set;
 }
 
+/* With the prices of the way, and what it leaves of the budget. The present way also has what the
+ * user wants to try, and what is known of the user's design. */
 static struct cs_search *begin_search(const struct finding *f, struct cs_found_way *it)
 {
+    const struct cs_search *own = f->ways->own;
+    const struct cs_way *way = &it->built.way;
+    struct cs_upgrade_wishes wishes = f->wishes;
+    wishes.n_tried = way->is_present ? own->upgrades->wishes.n_tried : 0;
     struct cs_upgrades *upgrades = CS_NEW(f->arena, struct cs_upgrades);
     struct cs_diags diags;
     cs_diags_init(&diags, f->arena);
-    const bool is_valid = cs_upgrades_find(f->arena, it->built.source, &f->wishes, upgrades,
-                                           &diags);
+    const bool is_valid = cs_upgrades_find(f->arena, it->built.source, &wishes, upgrades, &diags);
     CS_ASSERT(is_valid);
-    (void)fit_upgrades(f, it, upgrades);
-    return cs_search_new(f->arena, f->ways->own->evaluator, upgrades,
-                         it->built.way.type->way == CS_WAY_SINGLE ? conversions(upgrades) : 0);
+    struct cs_upgrade *list = CS_NEW_ARRAY(f->arena, struct cs_upgrade, upgrades->count + 1);
+    for (size_t i = 0; i < upgrades->count; i++) {
+        list[i] = priced_for(way, upgrades->list[i]);
+    }
+    upgrades->list = list;
+    upgrades->budget.cents = apply_budget(f, it);
+    struct cs_search *search = cs_search_new(f->arena, own->evaluator, upgrades,
+                                             way->type->way == CS_WAY_SINGLE ? conversions(upgrades)
+                                                                             : 0);
+    if (way->is_present) {
+        search->twin = cs_confirmed_of(own, 0);
+        search->confirmed = search->design->sql.edition == own->design->sql.edition ? search->twin
+                                                                                    : NULL;
+    }
+    return search;
 }
 
 /* ---- Ways without a chance ---- */
@@ -165,22 +166,24 @@ static int hoped_faults(const struct cs_goals *goals, const struct cs_combinatio
     return faults;
 }
 
-/* `hope` is NULL before the search. One way that hangs on a price is enough. */
+/* `hope` is NULL before the search. One way that hangs on a price is enough. In a comparison, a way
+ * competes only for its row: with `rival`, which may be NULL. */
 static bool has_chance(const struct finding *f, const struct cs_found_way *it,
-                       const struct cs_combination *hope)
+                       const struct cs_combination *hope, const struct cs_found_way *rival)
 {
     const struct cs_way *way = &it->built.way;
     const struct cs_price price = hope == NULL ? it->base
                                                : cs_prices_add(f->arena, it->base, hope->price);
     const struct cs_price estimate = estimate_of(f, price);
-    bool can_win = !way->is_over_budget;
-    bool can_be_named = true;
-    for (const struct cs_found_way *at = f->ways->found; at < f->ways->found + f->ways->count;
-         at++) {
-        if (at->evaluation == NULL) {
+    const struct cs_found_way *others = f->wants_all ? rival : f->ways->found;
+    const size_t count = f->wants_all ? rival != NULL : f->ways->count;
+    bool can_win = f->wants_all || !way->is_over_budget;
+    bool can_be_named = !f->wants_all;
+    for (size_t i = 0; i < count; i++) {
+        if (others[i].evaluation == NULL) {
             continue;
         }
-        const struct cs_way *other = &at->built.way;
+        const struct cs_way *other = &others[i].built.way;
         const struct cs_way_score score = cs_score_of(f->goals, other->standings);
         const int faults = hoped_faults(f->goals, hope, other);
         const bool is_no_better = faults > score.faults ||
@@ -189,24 +192,24 @@ static bool has_chance(const struct finding *f, const struct cs_found_way *it,
             can_win &= faults <= score.faults &&
                        (!is_no_better || cs_prices_compare(&estimate, &other->estimate) <= 0);
         }
-        can_be_named &= at == f->ways->present
+        can_be_named &= &others[i] == f->ways->present
                             ? faults <= score.faults && hangs_on_price(way, price, other)
                             : !is_no_better;
     }
-    return f->wants_all || can_win || can_be_named;
+    return can_win || can_be_named;
 }
 
-/* False when the user interrupted it. */
-static bool search_in(struct finding *f, struct cs_found_way *it)
+/* Leaves a way that has no chance without an evaluation. False when the user interrupted it. */
+static bool search_in(struct finding *f, struct cs_found_way *it, const struct cs_found_way *rival)
 {
     (void)apply_budget(f, it);
-    if (!has_chance(f, it, NULL)) {
+    if (!has_chance(f, it, NULL, rival)) {
         return true;
     }
     struct cs_search *search = begin_search(f, it);
     f->n_searched += it->built.way.type != f->ways->present->built.way.type;
     const struct cs_screened *hope = cs_search_hope(search);
-    if (hope == NULL || !has_chance(f, it, hope->combination)) {
+    if (hope == NULL || !has_chance(f, it, hope->combination, rival)) {
         return hope != NULL;
     }
     const struct cs_confirmed *best = cs_search_best(search);
@@ -221,66 +224,24 @@ static bool search_in(struct finding *f, struct cs_found_way *it)
     return best != NULL;
 }
 
-/* The search in the user's design, with the prices and the money of its way. */
-static struct cs_search *affordable_search(const struct finding *f, struct cs_changes edition,
-                                           const struct cs_confirmed *answer)
+/* The present way is the user's design with the least edition that it needs. In an assessment it
+ * has the `answer`; in a comparison that is NULL. */
+static void set_present(const struct finding *f, const struct cs_confirmed *answer)
 {
     struct cs_search *own = f->ways->own;
-    if (!f->wants_all) {
-        return own;
-    }
-    struct cs_found_way bare = *f->ways->present;
-    cs_way_change(f->arena, &bare.built, edition);
-    cs_way_quote(f->arena, &bare.built, own->design, own->design, &f->wishes);
-    bare.base = bare.built.way.price;
-    struct cs_upgrades *upgrades = CS_COPY_ARRAY(f->arena, own->upgrades, 1);
-    const bool has_other_prices = fit_upgrades(f, &bare, upgrades);
-    /* A search that a budget has limited may end elsewhere with another one. */
-    const bool fits = own->unlimited == NULL
-                          ? answer->combination->price.cents <= upgrades->budget.cents
-                          : own->upgrades->budget.cents == upgrades->budget.cents;
-    return fits && !has_other_prices ? own : cs_search_new(f->arena, own->evaluator, upgrades, 0);
-}
-
-/* The present way is the answer of the user's own design, with the least edition that it needs. A
- * comparison simulates that edition, too. It searches again if the answer is another way, or needs
- * a higher edition. False when the user interrupted it. */
-static bool finish_present(struct finding *f, const struct cs_confirmed *answer)
-{
-    const struct cs_search *own = f->ways->own;
-    const struct cs_source *source = own->upgrades->source;
     struct cs_found_way *it = f->ways->present;
-    const struct cs_changes least = cs_least_edition(f->arena, source, CS_NO_CHANGES, own->design);
-    it->search = affordable_search(f, least, answer);
-    answer = it->search == own ? answer : cs_search_best(it->search);
-    if (answer == NULL) {
-        return false;
-    }
-    const struct cs_changes edition = cs_least_edition(f->arena, source, answer->changes,
+    const struct cs_changes changes = answer == NULL ? CS_NO_CHANGES : answer->changes;
+    const struct cs_changes edition = cs_least_edition(f->arena, own->upgrades->source, changes,
                                                        own->design);
-    const bool searches = f->wants_all && (edition.count != least.count ||
-                                           cs_way_of(answer->evaluation->scenario->design) !=
-                                               it->built.way.type->way);
-    const struct cs_changes changes = searches
-                                          ? least
-                                          : cs_changes_joined(f->arena, answer->changes, edition);
-    cs_way_change(f->arena, &it->built, changes);
+    cs_way_change(f->arena, &it->built, cs_changes_joined(f->arena, changes, edition));
     cs_way_quote(f->arena, &it->built, own->design, own->design, &f->wishes);
     it->base = it->built.way.price;
-    if (searches) {
-        return search_in(f, it);
-    }
-    const struct cs_effort effort = {CS_BY_YEARS, true, false, 0};
-    const struct cs_evaluation *evaluation = answer->evaluation;
-    if (f->wants_all && edition.count > 0) {
-        evaluation = cs_evaluate(f->arena, own->evaluator, source, changes, effort, &own->workers);
-    }
-    if (evaluation != NULL) {
-        (void)apply_budget(f, it);
+    (void)apply_budget(f, it);
+    if (answer != NULL) {
+        it->search = own;
         it->set = answer->set;
-        set_figures(f, it, answer->combination, evaluation);
+        set_figures(f, it, answer->combination, answer->evaluation);
     }
-    return evaluation != NULL;
 }
 
 /* ---- All ways ---- */
@@ -340,15 +301,20 @@ static void list_ways(const struct finding *f)
     set_figures(f, &ways->designed, original->combination, original->evaluation);
 }
 
+/* Before any change. */
+static bool is_cheaper(const struct finding *f, const struct cs_found_way *one,
+                       const struct cs_found_way *other)
+{
+    const struct cs_price prices[] = {estimate_of(f, one->base), estimate_of(f, other->base)};
+    return cs_prices_compare(&prices[0], &prices[1]) < 0;
+}
+
 static struct cs_found_way *cheapest_left(const struct finding *f, const bool *is_done)
 {
     struct cs_found_way *best = NULL;
     for (size_t i = 0; i < f->ways->count; i++) {
         struct cs_found_way *it = &f->ways->found[i];
-        const struct cs_price prices[] = {estimate_of(f, it->base),
-                                          estimate_of(f, (best == NULL ? it : best)->base)};
-        if (!is_done[i] && it != f->ways->present &&
-            (best == NULL || cs_prices_compare(&prices[0], &prices[1]) < 0)) {
+        if (!is_done[i] && it != f->ways->present && (best == NULL || is_cheaper(f, it, best))) {
             best = it;
         }
     }
@@ -387,37 +353,49 @@ static const char *difference_of_rebuilt(const struct finding *f)
     return f->source != own->upgrades->source ? texts[CS_T_WAYS_LEAN] : NULL;
 }
 
-/* The rebuilt architecture takes the place of the present way if it meets more, or as much for
- * less, or if the plan's parts are forbidden or exceed the budget. False when the user interrupted
- * it. */
-static bool try_lean(struct finding *f)
+/* Whether the rebuilt architecture meets more than the present way, or as much for less, or the
+ * plan's parts are forbidden or exceed the budget. */
+static bool prefers_lean(const struct finding *f, const struct cs_found_way *lean)
+{
+    const struct cs_way *own = &lean->built.way, *other = &f->ways->present->built.way;
+    if (lean->evaluation == NULL || f->ways->present->evaluation == NULL) {
+        return lean->evaluation != NULL;
+    }
+    const int gain = other->is_over_budget != own->is_over_budget
+                         ? other->is_over_budget - own->is_over_budget
+                         : gain_over(f->goals, own, other);
+    return other->is_forbidden || gain > 0 ||
+           (gain == 0 && cs_prices_compare(&own->estimate, &other->estimate) < 0);
+}
+
+/* Finds the best design of the present architecture: the plan's, or one that is rebuilt. The
+ * cheaper is searched first, so that the other needs no years if it can't win. False when the user
+ * interrupted it. */
+static bool search_in_present(struct finding *f)
 {
     struct cs_found_way *present = f->ways->present;
-    const struct cs_way *way = &present->built.way;
     const char *note = difference_of_rebuilt(f);
-    if (note == NULL) {
-        return true;
+    struct cs_found_way lean = {0};
+    if (note != NULL) {
+        lean.built = build(f, present->built.way.type->way, false);
+        lean.base = lean.built.way.price;
     }
-    struct cs_found_way lean = {.built = build(f, way->type->way, false)};
-    lean.base = lean.built.way.price;
-    if (lean.built.way.misfit == NULL && !search_in(f, &lean)) {
-        return false;
+    if (note == NULL || lean.built.way.misfit != NULL) {
+        return !f->wants_all || search_in(f, present, NULL);
     }
-    if (lean.evaluation == NULL) {
-        return true;
-    }
-    const int gain = way->is_over_budget != lean.built.way.is_over_budget
-                         ? way->is_over_budget - lean.built.way.is_over_budget
-                         : gain_over(f->goals, &lean.built.way, way);
-    if (way->is_forbidden || gain > 0 ||
-        (gain == 0 && cs_prices_compare(&lean.built.way.estimate, &way->estimate) < 0)) {
+    const bool is_whole = !f->wants_all || present->built.way.is_forbidden
+                              ? search_in(f, &lean, NULL)
+                          : is_cheaper(f, &lean, present)
+                              ? search_in(f, &lean, NULL) && search_in(f, present, &lean)
+                              : search_in(f, present, NULL) && search_in(f, &lean, present);
+    if (is_whole && prefers_lean(f, &lean)) {
         lean.built.way.notes = lean.built.way.notes == NULL
                                    ? note
                                    : cs_arena_printf(f->arena, "%s %s", note, lean.built.way.notes);
         lean.built.way.is_present = f->wants_all;
         *(f->wants_all ? present : &f->ways->found[f->ways->count++]) = lean;
     }
-    return true;
+    return is_whole;
 }
 
 static bool has_improvement(const struct cs_way *way, const struct cs_upgrade *upgrade)
@@ -516,14 +494,13 @@ static void choose(const struct finding *f)
     }
 }
 
-/* False when the user interrupted it. */
+/* `answer` is as for set_present. False when the user interrupted it. */
 static bool find(struct finding *f, struct cs_search *own, const struct cs_confirmed *answer)
 {
     const struct cs_design *design = own->design;
     f->arena = own->arena;
     f->goals = &own->evaluator->goals;
     f->wishes = own->upgrades->wishes;
-    f->wishes.n_tried = 0; /* their paths are those of the present architecture */
     f->wishes.checked = own->upgrades;
     f->ways = CS_NEW(f->arena, struct cs_ways);
     f->ways->own = own;
@@ -539,13 +516,14 @@ static bool find(struct finding *f, struct cs_search *own, const struct cs_confi
                                             : NULL};
     f->source = lean_source(f);
     list_ways(f);
-    bool is_whole = finish_present(f, answer);
+    set_present(f, answer);
+    bool is_whole = true;
     bool is_done[CS_WAYS] = {false};
     for (struct cs_found_way *it; is_whole && (it = cheapest_left(f, is_done)) != NULL;) {
         is_done[it - f->ways->found] = true;
-        is_whole = search_in(f, it);
+        is_whole = search_in(f, it, NULL);
     }
-    is_whole = is_whole && try_lean(f);
+    is_whole = is_whole && search_in_present(f);
     for (size_t i = 0; is_whole && i < f->ways->count; i++) {
         struct cs_found_way *it = &f->ways->found[i];
         if (f->wants_all || (it->evaluation != NULL &&
@@ -560,11 +538,10 @@ static bool find(struct finding *f, struct cs_search *own, const struct cs_confi
     return is_whole;
 }
 
-struct cs_ways *cs_ways_find(struct cs_search *own, const struct cs_confirmed *answer,
-                             const char *service)
+struct cs_ways *cs_ways_find(struct cs_search *own, const char *service)
 {
     struct finding f = {.service = service, .wants_all = true};
-    return find(&f, own, answer) ? f.ways : NULL;
+    return find(&f, own, NULL) ? f.ways : NULL;
 }
 
 /* ---- In an assessment ---- */

@@ -27,14 +27,13 @@ struct cs_ways {
     size_t count;
 };
 
-/* The best design in every architecture that fits. `answer` is that of `own`, whose design has a
- * way (cs_way_of). `service` is what designs are compared by. All is the search's arena's. NULL
- * when the user interrupted it. */
-struct cs_ways *cs_ways_find(struct cs_search *own, const struct cs_confirmed *answer,
-                             const char *service);
+/* The best design in every architecture that fits. `own` is as from cs_search_as_designed, and its
+ * design has a way (cs_way_of). `service` is what designs are compared by. All is the search's
+ * arena's. NULL when the user interrupted it. */
+struct cs_ways *cs_ways_find(struct cs_search *own, const char *service);
 
-/* Makes the same choice, but leaves out the ways that can't be chosen. Sets `architecture` and
- * `n_architectures`. False when the user interrupted it. */
+/* Makes the same choice, but leaves out the ways that can't be chosen. `answer` is that of `own`.
+ * Sets `architecture` and `n_architectures`. False when the user interrupted it. */
 CS_MUST_USE bool cs_architecture_find(struct cs_search *own, const struct cs_confirmed *answer,
                                       struct cs_assessment *assessment);
 

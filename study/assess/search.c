@@ -192,6 +192,7 @@ static bool learn_from(struct cs_search *search, const struct cs_confirmed *conf
 static struct cs_point *open_space(struct cs_search *search)
 {
     const struct cs_confirmed *original = cs_confirmed_of(search, 0);
+    original = original != NULL ? original : search->twin;
     while (search->space == NULL) {
         search->space = cs_space_new(search->arena, &search->problem);
         if (cs_space_point(search->space, 0) == NULL) {

@@ -47,6 +47,7 @@ struct cs_search {
     struct cs_space *space;           /* NULL until the first choice */
     struct cs_screened *screened, **end;
     const struct cs_confirmed *confirmed;
+    const struct cs_confirmed *twin;  /* the design in another edition, to learn from; or NULL */
     bool is_cut_short;                /* a cheaper combination may exist */
     const struct cs_point *unlimited; /* the choice without the budget; NULL: that is no limit */
 };

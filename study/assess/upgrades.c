@@ -191,13 +191,14 @@ static bool add_tried(const struct listing *listing, struct cs_given_text given,
     struct cs_arena *arena = listing->evidence.arena;
     struct cs_upgrade_recipes *recipes = listing->recipes;
     struct cs_candidate *own = &recipes->of[recipes->count];
-    struct cs_upgrade *upgrade = &recipes->list[recipes->count++];
+    struct cs_upgrade *upgrade = &recipes->list[recipes->count];
     *own = (struct cs_candidate){.remedy = CS_REMEDIES,
                                  .id = cs_arena_printf(arena, CS_USERS_ID ":%d", (int)number),
                                  .purchases = 1};
     if (!cs_read_tried(arena, listing->source, given, &upgrade->title, &own->changes, diags)) {
         return false;
     }
+    recipes->count++;
     const char **changes = CS_NEW_ARRAY(arena, const char *, own->changes.count + 1);
     for (size_t i = 0; i < own->changes.count; i++) {
         changes[i] = cs_change_text(arena, own->changes.list[i]);
@@ -234,7 +235,7 @@ static bool add_users(const struct listing *listing, const struct cs_upgrade_wis
                                                ? stored->tried[i]
                                                : (struct cs_given_text){wishes->tried[i - n_stored],
                                                                         "--try", 0, 0};
-        if (!add_tried(listing, given, i + 1, diags)) {
+        if (!add_tried(listing, given, i + 1, diags) && wishes->checked == NULL) {
             return false;
         }
     }

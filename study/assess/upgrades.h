@@ -21,7 +21,8 @@ struct cs_upgrade_wishes {
     size_t n_prices;
     const char *budget; /* of --budget: an amount, which may be 0; NULL: not given */
     /* The list of another design for which all this was valid; NULL. Nothing is refused then: an id
-     * may be unknown, and a price in another currency counts as none. */
+     * may be unknown, a price in another currency counts as none, and a change that doesn't load is
+     * left out. */
     const struct cs_upgrades *checked;
 };
 
