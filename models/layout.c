@@ -51,10 +51,12 @@ size_t cs_world_lay_out(struct cs_world *w, char *block)
         cs_kernel_place(&w->kernel, kernel);
     }
     w->g = carve(&at, 1, sizeof *w->g);
-    w->props = carve(&at, CS_PROPS, sizeof *w->props);
-    w->node_props = carve(&at, nodes * CS_PROPS, sizeof *w->node_props);
-    w->group_props = carve(&at, groups * CS_PROPS, sizeof *w->group_props);
-    w->resource_props = carve(&at, resources * CS_PROPS, sizeof *w->resource_props);
+    w->props = carve(&at, cs_count_properties(d), sizeof *w->props);
+    if (w->props != NULL) {
+        w->node_props = w->props + CS_PROPS;
+        w->group_props = w->node_props + nodes * CS_PROPS;
+        w->resource_props = w->group_props + groups * CS_PROPS;
+    }
     w->nodes = carve(&at, nodes, sizeof *w->nodes);
     w->views = carve(&at, nodes, sizeof *w->views);
     w->interfaces = carve(&at, nodes * (size_t)d->n_networks, sizeof *w->interfaces);

@@ -223,10 +223,13 @@ static void hash_names(struct cs_world *w, struct cs_arena *arena)
         const struct cs_hazard *it = &d->hazards[h];
         hazard[h] = cs_hash_text(it->stream != NULL ? it->stream : it->name);
     }
-    w->hashes = (struct cs_hashes){machine,
-                                   hash_all(arena, w->names.copy, w->n_copies, w->n_copies),
-                                   hash_all(arena, w->names.action, actions, actions), hazard,
-                                   hash_all(arena, w->names.route, w->n_routes, w->n_routes)};
+    w->hashes = (struct cs_hashes){
+        machine,
+        hash_all(arena, w->names.copy, w->n_copies, w->n_copies),
+        hash_all(arena, w->names.action, actions, actions),
+        hazard,
+        hash_all(arena, w->names.route, w->n_routes, w->n_routes),
+        hash_all(arena, w->names.resource, d->n_resources, d->n_resources)};
 }
 
 void cs_name_subjects(struct cs_world *w, struct cs_arena *arena)

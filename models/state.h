@@ -279,7 +279,7 @@ struct cs_subjects {
 
 /* cs_hash_text of the names of what a design has many of, for their random streams. */
 struct cs_hashes {
-    const uint64_t *machine, *copy, *action, *hazard, *route;
+    const uint64_t *machine, *copy, *action, *hazard, *route, *resource;
 };
 
 /* A failure process. */
@@ -318,6 +318,7 @@ struct cs_world {
     struct cs_kernel kernel;
     struct cs_subjects names;
     struct cs_hashes hashes;
+    const int64_t *designed_props; /* cs_count_properties values at time 0 */
     struct cs_route *routes;
     int n_routes;
     int *route_of_pair; /* routes of nodes a < b: from [a * n_nodes + b] up to the next entry */
@@ -474,6 +475,12 @@ void cs_event_log(struct cs_world *w, int node, int id, const char *object);
  * be NULL. */
 void cs_tell_change(struct cs_world *w, const char *subject, const char *from, const char *to,
                     const char *why, const char *fact);
+
+/* The length of w->props together with the three lists that follow it. */
+static inline size_t cs_count_properties(const struct cs_design *design)
+{
+    return (size_t)(1 + design->n_nodes + design->n_groups + design->n_resources) * CS_PROPS;
+}
 
 /* Makes w->names and w->hashes. */
 void cs_name_subjects(struct cs_world *w, struct cs_arena *arena);

@@ -31,6 +31,7 @@ struct cs_world *cs_world_with_blockers(struct cs_arena *arena, const struct cs_
     struct cs_world *w = CS_NEW(arena, struct cs_world);
     w->scenario = scenario;
     w->design = scenario->design;
+    cs_properties_index(w, arena);
     cs_route_index(w, arena);
     cs_actions_index(w, arena);
     cs_instances_index(w, arena);

@@ -1,6 +1,8 @@
 /* models/cluster/start.c: see start.h. */
 #include "models/cluster/start.h"
 
+#include <string.h>
+
 #include "models/cluster/group.h"
 #include "models/cluster/health.h"
 #include "models/cluster/resource.h"
@@ -14,21 +16,34 @@ static int64_t as_number(int64_t value)
     return value == CS_ABSENT ? 0 : value;
 }
 
-void cs_properties_reset(struct cs_world *w)
+static int64_t *add_properties(int64_t *at, const struct cs_setting *props)
+{
+    for (int p = 0; p < CS_PROPS; p++) {
+        at[p] = as_number(props[p].value);
+    }
+    return at + CS_PROPS;
+}
+
+void cs_properties_index(struct cs_world *w, struct cs_arena *arena)
 {
     const struct cs_design *d = w->design;
-    for (int p = 0; p < CS_PROPS; p++) {
-        w->props[p] = as_number(d->props[p].value);
-        for (int n = 0; n < d->n_nodes; n++) {
-            w->node_props[n * CS_PROPS + p] = as_number(d->nodes[n].props[p].value);
-        }
-        for (int g = 0; g < d->n_groups; g++) {
-            w->group_props[g * CS_PROPS + p] = as_number(d->groups[g].props[p].value);
-        }
-        for (int r = 0; r < d->n_resources; r++) {
-            w->resource_props[r * CS_PROPS + p] = as_number(d->resources[r].props[p].value);
-        }
+    int64_t *at = CS_NEW_ARRAY(arena, int64_t, cs_count_properties(d));
+    w->designed_props = at;
+    at = add_properties(at, d->props);
+    for (int n = 0; n < d->n_nodes; n++) {
+        at = add_properties(at, d->nodes[n].props);
     }
+    for (int g = 0; g < d->n_groups; g++) {
+        at = add_properties(at, d->groups[g].props);
+    }
+    for (int r = 0; r < d->n_resources; r++) {
+        at = add_properties(at, d->resources[r].props);
+    }
+}
+
+void cs_properties_reset(struct cs_world *w)
+{
+    memcpy(w->props, w->designed_props, cs_count_properties(w->design) * sizeof *w->props);
 }
 
 static void reset_nodes(struct cs_world *w, uint64_t seed, uint32_t replication)
@@ -47,7 +62,7 @@ static void reset_nodes(struct cs_world *w, uint64_t seed, uint32_t replication)
         .lower_priority = CS_NONE,
     };
     for (int n = 0; n < d->n_nodes; n++) {
-        const char *name = w->names.node[n];
+        const uint64_t name = w->hashes.machine[n];
         struct cs_node_run *node = &w->nodes[n];
         bool on = cs_has(up, n);
         node->host = on ? CS_HOST_RUNNING : CS_HOST_OFF;
@@ -56,11 +71,11 @@ static void reset_nodes(struct cs_world *w, uint64_t seed, uint32_t replication)
         node->drain_to = CS_NONE;
         node->view = on ? up : 0;
         node->view_number = on ? 1 : 0;
-        node->boot = cs_world_stream(seed, replication, name, "boot");
-        node->down = cs_world_stream(seed, replication, name, "shutdown");
-        node->start = cs_world_stream(seed, replication, name, "service start");
-        node->join = cs_world_stream(seed, replication, name, "join");
-        node->dump = cs_world_stream(seed, replication, name, "crash dump");
+        node->boot = cs_stream_for(cs_stream_named(seed, replication, "boot"), name);
+        node->down = cs_stream_for(cs_stream_named(seed, replication, "shutdown"), name);
+        node->start = cs_stream_for(cs_stream_named(seed, replication, "service start"), name);
+        node->join = cs_stream_for(cs_stream_named(seed, replication, "join"), name);
+        node->dump = cs_stream_for(cs_stream_named(seed, replication, "crash dump"), name);
         w->views[n].arbiter = CS_NONE;
         if (w->node_props[n * CS_PROPS + CS_P_NODE_WEIGHT] != 0) {
             w->policy.eligible |= cs_one(n);
@@ -147,11 +162,11 @@ static cs_time phase_of(struct cs_stream *chance, cs_time interval)
 static void reset_resource(struct cs_world *w, int r, uint64_t seed, uint32_t replication)
 {
     const struct cs_resource *design = &w->design->resources[r];
-    const char *name = w->names.resource[r];
+    const uint64_t name = w->hashes.resource[r];
     struct cs_resource_run *res = &w->resources[r];
     struct cs_group_run *group = &w->groups[design->group];
-    res->online = cs_world_stream(seed, replication, name, "online");
-    res->offline = cs_world_stream(seed, replication, name, "offline");
+    res->online = cs_stream_for(cs_stream_named(seed, replication, "online"), name);
+    res->offline = cs_stream_for(cs_stream_named(seed, replication, "offline"), name);
     res->persistent = cs_resource_prop(w, r, CS_P_PERSISTENT_STATE) != 0;
     res->separate = cs_resource_prop(w, r, CS_P_SEPARATE_MONITOR) != 0;
     res->place = CS_NONE;
@@ -165,14 +180,15 @@ static void reset_resource(struct cs_world *w, int r, uint64_t seed, uint32_t re
         res->state = CS_RES_OFFLINE;
         return;
     }
-    struct cs_stream phase = cs_world_stream(seed, replication, name, "phase");
+    struct cs_stream phase = cs_stream_for(cs_stream_named(seed, replication, "phase"), name);
     res->state = CS_RES_ONLINE;
     res->process = CS_PROC_WELL;
     res->place = group->owner;
     res->works = true;
     res->looks_phase = phase_of(&phase, cs_resource_time(w, r, CS_P_LOOKS_ALIVE));
     res->is_phase = phase_of(&phase, cs_resource_time(w, r, CS_P_IS_ALIVE));
-    struct cs_stream report = cs_world_stream(seed, replication, name, "diagnostics");
+    struct cs_stream report = cs_stream_for(cs_stream_named(seed, replication, "diagnostics"),
+                                            name);
     cs_diagnostics_reset(w, r, cs_stream_next(&report));
     if (design->disk != CS_NONE) {
         struct cs_disk_run *disk = &w->disks[design->disk];

@@ -4,7 +4,10 @@
 
 #include "models/state.h"
 
-/* Takes the values of the properties from the design. */
+/* Makes w->designed_props, in the arena. */
+void cs_properties_index(struct cs_world *w, struct cs_arena *arena);
+
+/* Gives the properties those values. */
 void cs_properties_reset(struct cs_world *w);
 
 /* Nodes, networks, roles and votes. */
