@@ -176,15 +176,14 @@ static const void *screen_option(void *context, size_t job, struct cs_arena *are
     return screen(arena, advisor, advisor->options[job].trial.candidate->changes);
 }
 
-/* These gains only choose what is confirmed, so they need not be significant. Each must be twice
- * what is negligible: the screening is assumed to err by that much. */
+/* These gains only choose what is confirmed, so they need not be significant. */
 static bool take_gains(void *context, size_t job, const void *result)
 {
     struct advisor *advisor = context;
     const struct cs_causes *after = result;
     for (size_t i = 0; after != NULL && i < advisor->n_aims; i++) {
         const double gain = advisor->screened[i].downtime_us.value - after[i].downtime_us.value;
-        if (gain * CS_SIZING_HARDLY >= 2.0 * figures_of(advisor, i)->downtime_us.value) {
+        if (gain * CS_SIZING_HARDLY >= figures_of(advisor, i)->downtime_us.value) {
             advisor->options[job].gains[i] = (cs_time)ceil(gain);
         }
     }

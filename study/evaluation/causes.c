@@ -152,15 +152,23 @@ struct cs_estimate *cs_downtimes_of(struct cs_arena *arena, const struct cs_goal
 }
 
 /* Of the difference, from the kinds that cause more in `one`. What n outages of exponential length
- * add up to has a variance of 2/n of its square. */
+ * add up to has a variance of 2/n of its square. An outage that both have is assumed to differ by
+ * a tenth of its length by chance, as when a server starts later. */
 static double variance_of(const struct cs_causes *one, const struct cs_causes *other)
 {
     double sum = 0.0;
     for (const struct cs_cause_kind *it = one->kinds; it < one->kinds + one->count; it++) {
-        double more = it->us - cs_cause_named(other, it->title).us;
-        sum += more > 0.0 ? 2.0 * more * more / (it->seen > 1.0 ? it->seen : 1.0) : 0.0;
+        const double common = cs_cause_named(other, it->title).us;
+        const double more = fmax(it->us - common, 0.0), seen = fmax(it->seen, 1.0);
+        sum += 2.0 * more * more / seen + fmin(0.01 * common * common / seen, more * more);
     }
     return sum;
+}
+
+static bool is_negligible(const struct cs_causes *from, const struct cs_causes *to)
+{
+    return fabs(from->downtime_us.value - to->downtime_us.value) * CS_SIZING_HARDLY <=
+           from->downtime_us.value;
 }
 
 /* Of the downtime: a step of an assessment shows such a gain however few outages it has. */
@@ -171,7 +179,7 @@ static bool is_slight(const struct cs_causes *from, const struct cs_causes *to)
 {
     const double deviations = 2.0;
     const double size = fabs(from->downtime_us.value - to->downtime_us.value);
-    return size * CS_SIZING_HARDLY <= from->downtime_us.value ||
+    return is_negligible(from, to) ||
            (size < 20.0 * CS_SECOND && size < LARGE * from->downtime_us.value) ||
            size * size <= deviations * deviations * (variance_of(from, to) + variance_of(to, from));
 }
@@ -187,7 +195,7 @@ double cs_gain_of(const struct cs_causes *from, const struct cs_causes *to, bool
     const struct cs_estimate more = cs_unpaired_difference(from->downtime_us, to->downtime_us);
     const bool is_real = cs_sizing_weigh(&more, from->downtime_us.value) == CS_MEANS_LESS ||
                          (has_same_failures && more.known && !is_slight(from, to));
-    return is_real && more.value < 0.0 ? -more.value : 0.0;
+    return is_real && more.value < 0.0 && !is_negligible(from, to) ? -more.value : 0.0;
 }
 
 bool cs_screening_fits(double screened_us, struct cs_estimate confirmed, cs_time slack)

@@ -382,6 +382,16 @@ Test(assessing, a_gain_needs_enough_outages_and_the_same_failures)
     cr_expect_eq(gain_of(causes_of(0, 0, 6000), causes_of(300, 50, 6000), true), 0.0);
 }
 
+Test(assessing, a_gain_is_neither_negligible_nor_a_chance_change_of_the_same_outages)
+{
+    struct cs_causes from = causes_of(0, 0, 6000), to = causes_of(0, 0, 5950);
+    from.downtime_us = (struct cs_estimate){6000e6, 5985e6, 6015e6, true};
+    to.downtime_us = (struct cs_estimate){5950e6, 5935e6, 5965e6, true};
+    cr_expect_eq(cs_gain_of(&from, &to, false), 0.0);
+    cr_expect_eq(gain_of(causes_of(3750, 100, 0), causes_of(3690, 100, 0), true), 0.0);
+    cr_expect_eq(gain_of(causes_of(3750, 2000, 0), causes_of(3690, 2000, 0), true), 60.0);
+}
+
 Test(assessing, a_difference_is_the_same_if_it_is_negligible_or_rests_on_few_outages)
 {
     cr_expect(is_same(causes_of(100, 500, 500), causes_of(104, 500, 500)));
