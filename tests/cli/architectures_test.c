@@ -310,6 +310,23 @@ Test(architectures, the_present_way_loses_its_external_sql_server_too)
     expect(COMPARE "--forbid architecture:failover-pair", 2, "present architecture");
 }
 
+#define CHANGES_OF(way)                                                                            \
+    "--json | jq -c '.architectures.ways[] | select(.id == \"" way "\") | "                        \
+    "[.edition, any(.improvements[]; .id == \"try:1\")]'"
+
+Test(architectures, own_changes_are_tried_with_the_least_edition)
+{
+    expect("@ init design d.json --template xprotect >o; " COMPARE
+           "--target 'Log in=99.98%' --forbid mirror --forbid controller "
+           "--try 'Second controller: Storage.Controllers=[A,B]' " CHANGES_OF("cluster"),
+           0, "[\"Standard\",true]");
+#define DATABASES "SqlServer.AvailabilityGroups[0].Databases="
+    expect(GROUP "--force >o; " COMPARE "--target 'Log in=99.98%' --set '" DATABASES
+                 "[Surveillance]' --try 'Needs Enterprise: " DATABASES
+                 "[Surveillance,Surveillance_IDP]' " CHANGES_OF("availability-group"),
+           0, "[\"Standard\",false]");
+}
+
 Test(architectures, a_missing_price_does_not_favour_the_dearest_way)
 {
     expect(PAIR "--target 'Log in=server 5m' >o; " COMPARE
