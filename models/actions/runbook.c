@@ -4,6 +4,7 @@
 #include "models/actions/actions.h"
 #include "models/actions/hazards.h"
 #include "models/cluster/group.h"
+#include "models/cluster/health.h"
 #include "models/cluster/network.h"
 #include "models/cluster/storage.h"
 #include "models/infrastructure/mirror.h"
@@ -238,6 +239,21 @@ void cs_tasks_look(struct cs_world *w)
     }
 }
 
+/* An operator who is quicker than the cluster's next check waits for its result. */
+static void await_checks(struct cs_world *w)
+{
+    const cs_time watch = 10 * CS_SECOND; /* assumed; a restart has begun by then */
+    const cs_time now = cs_world_now(w);
+    cs_time first = CS_NEVER;
+    for (int r = 0; r < w->design->n_resources; r++) {
+        const cs_time at = cs_health_next_failure(w, r);
+        first = at < first ? at : first;
+    }
+    if (first <= now + CS_HOUR && !is_posted(w, CS_TASK_START_ROLE)) {
+        post(w, CS_TASK_START_ROLE, first - now + watch);
+    }
+}
+
 void cs_task_start_roles(struct cs_world *w)
 {
     struct cs_action_spec action;
@@ -245,6 +261,7 @@ void cs_task_start_roles(struct cs_world *w)
     if (!is_posted(w, CS_TASK_START_ROLE) && cs_task_find(w, CS_TASK_START_ROLE, &place, &action)) {
         post(w, CS_TASK_START_ROLE, 0);
     }
+    await_checks(w);
     if (w->design->sql.n_groups > 0) {
         cs_tasks_renew(w);
         cs_tasks_look(w);

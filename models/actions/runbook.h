@@ -21,7 +21,7 @@ void cs_tasks_look(struct cs_world *w);
 /* Posts a task whose condition the caller has seen, unless it is posted or nobody is on call. */
 void cs_task_call(struct cs_world *w, enum cs_task_id task);
 
-/* The operator starts the roles that are Failed, now. */
+/* The operator starts the roles that are Failed: now, or after a check that is about to fail. */
 void cs_task_start_roles(struct cs_world *w);
 
 /* A failure or a repair: what was tried in vain is worth another try. */
