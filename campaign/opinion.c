@@ -136,11 +136,23 @@ static double time_beyond(const struct cs_states *states)
 
 /* ---- What is told ---- */
 
+/* How often a year a failure without a repair leaves the service out, which no state shows. */
+static double left_out(const struct opinion *o, int service)
+{
+    double often = 0.0;
+    for (int i = o->states->n_lasting; i < o->states->n; i++) {
+        often += o->states->strikes[i] * (double)CS_YEAR * share(o, struck(o, 0, i), service).out;
+    }
+    return often;
+}
+
 /* What the chain does not know: what happens beyond its states, and in those in which the service
- * is not just as it was soon after they began. */
+ * is not just as it was soon after they began. Without operators, an outage may never end. */
 static double unknown(const struct opinion *o, int service)
 {
-    double time = time_beyond(o->states);
+    const struct cs_design *design = o->campaign->scenario->design;
+    const cs_time wait = design->no_reaction ? CS_YEAR : cs_dist_mean(&design->reaction.dist);
+    double time = time_beyond(o->states) + left_out(o, service) * (double)wait;
     for (int s = 0; s < o->states->count; s++) {
         double change = out_in(o, s, service, true) - out_in(o, s, service, false);
         time += o->pi[s] * (change < 0.0 ? -change : change) * (double)CS_YEAR;
@@ -405,10 +417,8 @@ static bool is_uneven(const struct cs_design *design)
 static void split(const struct opinion *o, const struct cs_sizing_service *service, int s,
                   struct cs_state_parts *parts)
 {
-    parts->lacks_waits = o->campaign->scenario->design->takeover_failure_ppm > 0;
-    for (int i = o->states->n_lasting; i < o->states->n; i++) {
-        parts->lacks_waits |= share(o, struck(o, 0, i), s).out > 0.0;
-    }
+    parts->lacks_waits = o->campaign->scenario->design->takeover_failure_ppm > 0 ||
+                         left_out(o, s) > 0.0;
     parts->late = 0.0;
     if (!service->has_exact) {
         double soon = expect(o, s, parts).downtime;

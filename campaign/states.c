@@ -210,6 +210,8 @@ static void change(struct asker *a, int failure, bool strikes)
     if (cs_is_brief(hazard)) {
         cs_time lasts = cs_dist_sample(&hazard->repair.dist, &e->w->hazards[h].repair);
         run_until(a, begin + (lasts < a->settles ? lasts : a->settles));
+    }
+    if (cs_is_brief(hazard) || hazard->n_repairs == 0) {
         cs_hazard_end(e->w, (uint32_t)h);
     }
     run_until(a, begin + a->settles);
@@ -348,7 +350,9 @@ static void try_failure(struct asker *a, int state, int failure, uint32_t draw, 
     change(a, failure, true);
     add_costs(a, tries, struck);
     if (failure >= states->n_lasting) {
-        struck->is_sample |= cs_is_brief(&a->engine->w->design->hazards[states->hazards[failure]]);
+        const struct cs_world *w = a->engine->w; /* a pause and a reaction have random lengths */
+        struck->is_sample |= cs_is_brief(&w->design->hazards[states->hazards[failure]]) ||
+                             w->staff->worked_at > a->engine->observer->from;
         return;
     }
     run_until(a, cs_world_now(a->engine->w) + LATER);
@@ -393,7 +397,8 @@ static cs_time longer(cs_time span, const struct cs_duration *duration)
     return most > span && most < CS_YEAR ? most : span;
 }
 
-/* Also until the slowest machine has booted and the slowest component has started. */
+/* Also until an operator has reacted, the slowest machine has booted and the slowest component has
+ * started. */
 static cs_time time_to_recover(const struct cs_design *design)
 {
     cs_time boot = 0, start = 0;
@@ -406,7 +411,8 @@ static cs_time time_to_recover(const struct cs_design *design)
     for (int c = 0; c < design->n_components; c++) {
         start = longer(start, &design->components[c].timings[CS_T_START_TIME]);
     }
-    return boot + start > CS_HOUR ? SETTLES + boot + start : SETTLES;
+    const cs_time all = boot + start + (design->no_reaction ? 0 : longer(0, &design->reaction));
+    return all > CS_HOUR ? SETTLES + all : SETTLES;
 }
 
 struct cs_states *cs_states_ask(struct cs_arena *arena, const struct cs_campaign *campaign,

@@ -17,8 +17,8 @@ struct cs_state_parts {
     /* The time in it, if the service fails there only after a while, as when tokens run out. The
      * share `late` of that is in `lasts`. */
     double *later, late;
-    /* The service also waits for an operator, after a takeover that fails or a failure that has no
-     * repair. The chain has no state for that. */
+    /* The service also waits after a takeover that fails, or after a crash that nobody recovers
+     * from. The chain has no state for that. */
     bool lacks_waits;
 };
 

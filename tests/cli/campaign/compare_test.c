@@ -1,6 +1,7 @@
 /* `clustersim compare` and `clustersim sweep`. */
 #include <cjson/cJSON.h>
 #include <criterion/criterion.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -212,6 +213,29 @@ Test(campaign, repairs_that_always_take_as_long_raise_no_alarm)
     cr_expect_eq(outcome->status, 0, "%s%s", outcome->out, outcome->err);
     cr_expect_null(strstr(outcome->out, "Do not rely"), "%s", outcome->out);
     free(outcome);
+}
+
+/* One crash a year, which the cluster finds within 5 s and leaves to the operator. */
+Test(campaign, a_wait_for_the_operator_is_as_long_as_the_reaction_and_is_cross_checked)
+{
+    static const struct {
+        const char *reaction;
+        double least_s, most_s;
+    } cases[] = {{"0s", 10, 60}, {"exponential(30m)", 1700, 1950}, {"4h", 14000, 15000}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        char command[700];
+        (void)snprintf(
+            command, sizeof command,
+            "@ init design d.json --force --template generic >o; @ campaign d.json --years 10000 "
+            "--set 'Failures={Defaults:false,ServiceCrash:{Every:exponential(1y)}}' "
+            "--set 'Groups[App].Resources[App Service].RestartAction=0' --json "
+            "--set 'OperatorReaction=%s' >o && jq -e '.services[] | select(.id == \"group/App\") | "
+            "[.downtimeYear_us.value, .exactDowntimeYear_us] | all(. > %.0fe6 and . < %.0fe6)' o",
+            cases[i].reaction, cases[i].least_s, cases[i].most_s);
+        struct outcome *outcome = shell(command);
+        cr_expect_eq(outcome->status, 0, "%s: %s%s", cases[i].reaction, outcome->out, outcome->err);
+        free(outcome);
+    }
 }
 
 /* Of many machines, the cross-check tries each in a few draws that stand for the others. */
