@@ -383,11 +383,11 @@ static bool search_in_present(struct finding *f)
     if (note == NULL || lean.built.way.misfit != NULL) {
         return !f->wants_all || search_in(f, present, NULL);
     }
-    const bool is_whole = !f->wants_all || present->built.way.is_forbidden
-                              ? search_in(f, &lean, NULL)
-                          : is_cheaper(f, &lean, present)
-                              ? search_in(f, &lean, NULL) && search_in(f, present, &lean)
-                              : search_in(f, present, NULL) && search_in(f, &lean, present);
+    struct cs_found_way *first = is_cheaper(f, &lean, present) ? &lean : present;
+    struct cs_found_way *second = first == present ? &lean : present;
+    const bool is_whole = f->wants_all && !present->built.way.is_forbidden
+                              ? search_in(f, first, NULL) && search_in(f, second, first)
+                              : search_in(f, &lean, NULL);
     if (is_whole && prefers_lean(f, &lean)) {
         lean.built.way.notes = lean.built.way.notes == NULL
                                    ? note
