@@ -9,17 +9,22 @@
 #include "study/architectures/outages.h"
 #include "study/architectures/ways.h"
 
-/* The service by which designs are compared, or all of its pool. */
+/* The service by which designs are compared, or all of its pool. Log-in is that of all workstations
+ * unless the user named one: the longest outage need not be where the downtime is greatest. */
 static struct cs_subject compared_subject(struct cs_arena *arena, const struct cs_sizing *sizing,
-                                          const struct cs_sizing_service *it)
+                                          const struct cs_sizing_service *it, bool is_named)
 {
-    const char **services = CS_NEW_ARRAY(arena, const char *, it->n_members + 1);
-    services[0] = it->subject;
-    for (size_t i = 0; i < it->n_members; i++) {
-        services[i] = sizing->services[it->members[i]].subject;
+    const char **services = CS_NEW_ARRAY(arena, const char *, sizing->n_services + 1);
+    size_t count = 0;
+    for (size_t i = 0; !is_named && i < sizing->n_services; i++) {
+        services[count] = sizing->services[i].subject;
+        count += cs_is_same_service_family(services[count], "client/Log in");
     }
-    return (struct cs_subject){.services = services,
-                               .n_services = it->n_members > 0 ? it->n_members : 1};
+    for (const bool is_pool = count == 0; is_pool && count < it->n_members; count++) {
+        services[count] = sizing->services[it->members[count]].subject;
+    }
+    services[count] = it->subject;
+    return (struct cs_subject){.services = services, .n_services = count > 0 ? count : 1};
 }
 
 /* Few arrays have only one controller, so an assumption that causes downtime must show. */
@@ -64,14 +69,16 @@ static bool complete(struct cs_arena *arena, struct cs_found_way *it,
 {
     struct cs_way *way = &it->built.way;
     const struct cs_evaluation *evaluation = it->evaluation;
-    const struct cs_subject subject = compared_subject(arena, evaluation->sizing, way->service);
+    const struct cs_subject subject = compared_subject(arena, evaluation->sizing, way->service,
+                                                       request->plan.options.about != NULL);
     way->causes = cs_causes_of_service(arena, evaluation->scenario->design, evaluation->sizing,
                                        way->service);
     name_controller(arena, evaluation->scenario->design, way->causes);
     way->method = evaluation->method;
     way->sizing = evaluation->sizing;
     struct cs_workers own = request->plan.workers;
-    own.memo = cs_memo_for(evaluation->memo, "way %" PRIx64, cs_hash_text(way->service->subject));
+    own.memo = cs_memo_for(evaluation->memo, "way %" PRIx64 " %zu",
+                           cs_hash_text(way->service->subject), subject.n_services);
     way->patching_us = patching_of(&it->built, own.memo);
     way->calm = cs_variant_story(
         arena, &(struct cs_variant){.scenario = evaluation->scenario, .until = CS_FIRST_FAULT});
