@@ -44,6 +44,7 @@ struct cs_candidate {
     int purchases;      /* things to buy */
     /* The id of another remedy that it makes, too; NULL. Its price and prohibition count. */
     const char *includes;
+    bool buys_included; /* that is one of its purchases, which its own price doesn't cover */
     /* The ids of single purchases, whose sum is its price unless it has one of its own. Their
      * prohibitions count. */
     const char *parts[CS_CANDIDATE_PARTS];

@@ -50,7 +50,6 @@ static bool propose_new_cluster(const struct cs_evidence *e, struct cs_candidate
 bool cs_propose_sql_cluster(const struct cs_evidence *e, int place, struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
-    const struct cs_sql *sql = &design->sql;
     if (place > 0 || (e->story != NULL && !e->is_example) || cs_sql_computer(design) == CS_NONE ||
         design->n_networks == 0) {
         return false;
@@ -59,9 +58,14 @@ bool cs_propose_sql_cluster(const struct cs_evidence *e, int place, struct cs_ca
     if (cs_is_lone_sql_server(design)) {
         return e->story == NULL && propose_new_cluster(e, c);
     }
-    if (design->n_nodes < 2 || sql->edition == CS_EDITION_EXPRESS ||
-        cs_management_computer(design) != CS_NONE) {
+    if (design->n_nodes < 2 || cs_management_computer(design) != CS_NONE) {
         return false;
+    }
+    if (design->sql.edition == CS_EDITION_EXPRESS) {
+        c->includes = cs_arena_printf(e->arena, "%s:%s", cs_remedies[CS_R_SQL_LICENCE].id,
+                                      cs_edition_name(CS_EDITION_STANDARD));
+        c->buys_included = true;
+        c->purchases++;
     }
     struct cs_edit edit;
     cs_begin_edit(e, CS_NONE, &edit);

@@ -327,6 +327,34 @@ Test(architectures, own_changes_are_tried_with_the_least_edition)
            0, "[\"Standard\",false]");
 }
 
+Test(architectures, a_clustered_instance_in_place_of_express_needs_a_licence)
+{
+#define SQL_CLUSTER "--list --json | jq -c '.changes[] | select(.id == \"sql-cluster\") | .price'"
+    expect("@ init design d.json --template xprotect --sql outside >o; " ASSESS
+           "--set SqlServer.Edition=Express --price sql-cluster=100 "
+           "--price sql-licence:Standard=4000 " SQL_CLUSTER,
+           0, "\"4,100\"");
+    expect(ASSESS "--set SqlServer.Edition=Express --price sql-cluster=100 --list --width 200", 0,
+           "100 + 1 unpriced");
+    expect(COMPARE "--target 'Log in=99.99%' --json | jq -c '.architectures.ways[] | "
+                   "select(.present) | [.edition, any(.improvements[]; .id == \"sql-cluster\")]'",
+           0, "[\"Standard\",true]");
+}
+
+Test(architectures, the_outage_after_a_server_failure_is_that_of_the_worst_workstation)
+{
+    expect(
+        "@ init design d.json --template xprotect --sites 2 --control-room A,B "
+        "--recording-servers 2 --standby-pool 1 --failover-groups --edge-storage 24h "
+        "--target 'Log in=site 10m;Recording=node 5m' >o; " COMPARE
+        "--save-designs w --json | jq -r '.architectures.ways[].serverFailure | "
+        "select(.lasts | not) | \"\\(.outage_us) \\(.command | ltrimstr(\"clustersim \"))\"' | "
+        "while read -r us command; do eval \"@ $command --runs 1 --json\" | jq --argjson us $us "
+        "'[.services[] | select(.id | startswith(\"client/Log in\")) | .total_us] | max == $us'; "
+        "done | sort -u | tr -d '\\n'; echo .",
+        0, "true.");
+}
+
 Test(architectures, a_missing_price_does_not_favour_the_dearest_way)
 {
     expect(PAIR "--target 'Log in=server 5m' >o; " COMPARE
