@@ -351,8 +351,8 @@ Test(architectures, the_outage_after_a_server_failure_is_that_of_the_worst_works
         "select(.lasts | not) | \"\\(.outage_us) \\(.command | ltrimstr(\"clustersim \"))\"' | "
         "while read -r us command; do eval \"@ $command --runs 1 --json\" | jq --argjson us $us "
         "'[.services[] | select(.id | startswith(\"client/Log in\")) | .total_us] | max == $us'; "
-        "done | sort -u | tr -d '\\n'; echo .",
-        0, "true.");
+        "done | jq -sc unique",
+        0, "[true]");
 }
 
 Test(architectures, a_missing_price_does_not_favour_the_dearest_way)
