@@ -343,16 +343,12 @@ Test(architectures, a_clustered_instance_in_place_of_express_needs_a_licence)
 
 Test(architectures, the_outage_after_a_server_failure_is_that_of_the_worst_workstation)
 {
-    expect(
-        "@ init design d.json --template xprotect --sites 2 --control-room A,B "
-        "--recording-servers 2 --standby-pool 1 --failover-groups --edge-storage 24h "
-        "--target 'Log in=site 10m;Recording=node 5m' >o; " COMPARE
-        "--save-designs w --json | jq -r '.architectures.ways[].serverFailure | "
-        "select(.lasts | not) | \"\\(.outage_us) \\(.command | ltrimstr(\"clustersim \"))\"' | "
-        "while read -r us command; do eval \"@ $command --runs 1 --json\" | jq --argjson us $us "
-        "'[.services[] | select(.id | startswith(\"client/Log in\")) | .total_us] | max == $us'; "
-        "done | jq -sc unique",
-        0, "[true]");
+#define OUTAGES "--json | jq '[.architectures.ways[].serverFailure.outage_us]'; "
+    expect("@ init design d.json --template xprotect --sites 2 --control-room A,B >o; { " COMPARE
+               OUTAGES COMPARE "--service 'Log in, Smart Client OPS1' " OUTAGES COMPARE
+           "--service 'Log in, Smart Client OPS2' " OUTAGES
+           "} | jq -sc 'transpose | [all(.[0] == max), any(.[1] != .[2])]'",
+           0, "[true,true]");
 }
 
 Test(architectures, a_missing_price_does_not_favour_the_dearest_way)
