@@ -4,8 +4,8 @@
 #include "models/actions/actions.h"
 #include "models/actions/hazards.h"
 #include "models/cluster/group.h"
-#include "models/cluster/health.h"
 #include "models/cluster/network.h"
+#include "models/cluster/resource.h"
 #include "models/cluster/storage.h"
 #include "models/infrastructure/mirror.h"
 #include "models/pair/pair.h"
@@ -242,12 +242,15 @@ void cs_tasks_look(struct cs_world *w)
 /* An operator who is quicker than the cluster's next check waits for its result. */
 static void await_checks(struct cs_world *w)
 {
+    static const uint8_t polls[] = {CS_RES_ON_LOOKS_ALIVE, CS_RES_ON_IS_ALIVE};
     const cs_time watch = 10 * CS_SECOND; /* assumed; a restart has begun by then */
     const cs_time now = cs_world_now(w);
     cs_time first = CS_NEVER;
     for (int r = 0; r < w->design->n_resources; r++) {
-        const cs_time at = cs_health_next_failure(w, r);
-        first = at < first ? at : first;
+        for (size_t i = 0; w->resources[r].defect && i < CS_LEN(polls); i++) {
+            const cs_time at = cs_due(&w->kernel, CS_CAST_RESOURCE, (uint32_t)r, polls[i]);
+            first = at < first ? at : first;
+        }
     }
     if (first <= now + CS_HOUR && !is_posted(w, CS_TASK_START_ROLE)) {
         post(w, CS_TASK_START_ROLE, first - now + watch);

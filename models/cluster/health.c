@@ -136,17 +136,6 @@ void cs_health_arm(struct cs_world *w, int resource)
     post(w, r, CS_RES_ON_IS_ALIVE, next_is(w, r, w->eager ? now : is));
 }
 
-cs_time cs_health_next_failure(const struct cs_world *w, int resource)
-{
-    const uint32_t r = (uint32_t)resource;
-    if (!w->resources[r].defect || !cs_health_watched(w, resource)) {
-        return CS_NEVER;
-    }
-    const cs_time looks = looks_due(w, r), is = is_due(w, r);
-    const cs_time by_look = next_look(w, r, looks), by_is = next_is(w, r, looks < is ? looks : is);
-    return by_look < by_is ? by_look : by_is;
-}
-
 void cs_health_start(struct cs_world *w, int resource)
 {
     struct cs_resource_run *res = &w->resources[resource];

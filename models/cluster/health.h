@@ -6,10 +6,6 @@
 
 void cs_health_arm(struct cs_world *w, int resource);   /* polls: the next that will notice */
 void cs_health_start(struct cs_world *w, int resource); /* has just come online */
-
-/* When a poll will find the resource's defect, if nothing changes; CS_NEVER: none will. */
-cs_time cs_health_next_failure(const struct cs_world *w, int resource);
-
 void cs_health_stop(struct cs_world *w, int resource);
 /* Whether the trigger of a resource is for cs_health_clock, and not for its table. */
 static inline bool cs_is_check(uint8_t trigger)
