@@ -240,7 +240,8 @@ Test(assess, the_document_has_the_proposed_design_and_every_option_and_omits_not
 Test(assess, other_commands_name_it_for_a_remedy_that_only_it_simulates)
 {
     expect("@ init design d.json --template xprotect --sql outside >o; "
-           "for e in Standard Express; do @ run d.json --set SqlServer.Edition=$e "
+           "for set in SqlServer.Edition=Standard 'Assessment.Forbid=[sql-cluster]'; do @ run "
+           "d.json --set $set "
            "--fault 'PowerLoss SQL1' --json | grep -c 'assess.* simulates it'; done; true",
            0, "1\n0\n");
 }
