@@ -265,6 +265,7 @@ bool cs_propose_hypervisor_ha(const struct cs_evidence *e, int place, struct cs_
             cs_edit_array(&edit, host->parent == CS_NONE ? NULL : domain_name(e, host->parent));
             (void)cs_end_edit(&edit, c);
             c->includes = cs_remedies[CS_R_SHARED_STORAGE].id;
+            c->buys_included = true;
             c->purchases = 1;
         }
         c->words.where = cs_advice_language()->texts[c->purchases > 0 ? CS_T_ADVICE_NEW_DATASTORE

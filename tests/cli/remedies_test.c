@@ -220,6 +220,14 @@ Test(remedies, the_restart_of_a_main_service_removes_the_finding_of_check)
     "--set 'Costs={\"controller\":\"EUR 6,000\",\"mirror\":\"EUR 45,000\","                        \
     "\"standby\":\"EUR 7,000\",\"hypervisor-ha\":\"EUR 900\"}' "
 
+Test(remedies, a_new_datastore_is_the_purchase_of_restarts_by_the_hypervisor)
+{
+    expect(INIT "--nodes S --hosts 2 >o; for id in hypervisor-ha shared-storage; do "
+                "@ assess d.json --list --price $id=900 --width 200 | "
+                "sed -n 's/^  hypervisor-ha .*  //p'; done",
+           "900 + 1 unpriced\n900\n");
+}
+
 Test(remedies, have_the_same_id_and_price_in_every_command)
 {
 #define STANDBY " | select(.id == \"standby:1\") | .price'"
