@@ -5,6 +5,9 @@
 #include <string.h>
 #include <time.h>
 #include <uv.h>
+#ifdef __GLIBC__
+#include <malloc.h>
+#endif
 
 #include "cli/system/uv/guard.h"
 #include "scenarios/reader/file.h"
@@ -285,6 +288,15 @@ static void *realloc_or_die(void *memory, size_t size)
     return given(realloc(memory, size > 0 ? size : 1));
 }
 
+/* Each simulation frees what the next one needs, so a heap keeps that much. */
+static void tune_heaps(void)
+{
+#ifdef __GLIBC__
+    (void)mallopt(M_MMAP_THRESHOLD, 8 << 20);
+    (void)mallopt(M_TRIM_THRESHOLD, 32 << 20);
+#endif
+}
+
 void cs_os_init(void)
 {
     static bool done;
@@ -292,6 +304,7 @@ void cs_os_init(void)
         return;
     }
     done = true;
+    tune_heaps();
     fill_streams();
     cs_on_death(on_death);
     (void)uv_replace_allocator(malloc_or_die, realloc_or_die, calloc_or_die, free);

@@ -198,14 +198,11 @@ static void start(struct state *state, unsigned wanted)
     (void)uv_async_send(&state->wake);
 }
 
-/* Each job frees what the next one needs, so a heap keeps that much. But what one thread has freed
- * is of no use to the others, which have heaps of their own. */
-static void tune_heaps(void)
+/* What one thread has freed is of no use to the others, which have heaps of their own. */
+static void trim_heaps(void)
 {
 #if defined __GLIBC__ && __GLIBC__ * 100 + __GLIBC_MINOR__ >= 233
     enum { WORTH_IT = 32 << 20 };
-    (void)mallopt(M_MMAP_THRESHOLD, WORTH_IT / 4);
-    (void)mallopt(M_TRIM_THRESHOLD, WORTH_IT);
     if (mallinfo2().fordblks >= WORTH_IT) {
         (void)malloc_trim(0);
     }
@@ -224,7 +221,7 @@ enum cs_pool_end cs_pool_run(const struct cs_pool *pool, size_t jobs)
     if (state.ready == NULL || state.threads == NULL) {
         cs_die("out of memory");
     }
-    tune_heaps();
+    trim_heaps();
     open_state(&state);
     start(&state, wanted);
     (void)uv_run(uv_default_loop(), UV_RUN_DEFAULT);
