@@ -207,6 +207,25 @@ struct cs_candidates cs_ways_catalogue(struct cs_arena *arena)
     return (struct cs_candidates){list, count};
 }
 
+bool cs_edition_for(struct cs_arena *arena, const struct cs_upgrades *users,
+                    struct cs_changes changes, const struct cs_design *design,
+                    struct cs_candidate *purchase)
+{
+    const struct cs_design *original = users->review->design;
+    const struct cs_changes least = cs_least_edition(arena, users->source, changes, original);
+    const int needed = licence_of(
+        cs_source_design(arena, users->source, cs_changes_joined(arena, changes, least), NULL));
+    /* The price of the changes covers an edition above the user's. */
+    const int edition = needed < licence_of(original) ? needed : licence_of(original);
+    if (list_purchases(arena, (struct equipment){{[SQL] = edition}},
+                       (struct equipment){{[SQL] = licence_of(design)}}, purchase) == 0) {
+        return false;
+    }
+    cs_candidate_set(arena, purchase, cs_edition_name((enum cs_edition)edition),
+                     "SqlServer.Edition");
+    return true;
+}
+
 const char *cs_list_parts(struct cs_arena *arena, const struct cs_design *design,
                           const struct cs_design *original, struct cs_candidate *candidate)
 {

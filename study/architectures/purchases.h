@@ -13,6 +13,12 @@
 struct cs_changes cs_least_edition(struct cs_arena *arena, const struct cs_source *source,
                                    struct cs_changes changes, const struct cs_design *original);
 
+/* The purchase of the edition that `changes` need, which load in the design of the list `users`.
+ * False if `design`, which is that design with its least edition, needs none. In the arena. */
+bool cs_edition_for(struct cs_arena *arena, const struct cs_upgrades *users,
+                    struct cs_changes changes, const struct cs_design *design,
+                    struct cs_candidate *purchase);
+
 /* Sets the way's edition, and its purchases and price: those of the equipment of `base`, which is
  * its design before any improvement. Makes it a misfit if it or one of them is forbidden. The
  * wishes are valid. */

@@ -116,7 +116,7 @@ static struct cs_search *begin_search(const struct finding *f, struct cs_found_w
     const struct cs_search *own = f->ways->own;
     const struct cs_way *way = &it->built.way;
     struct cs_upgrade_wishes wishes = f->wishes;
-    wishes.n_tried = way->is_present ? own->upgrades->wishes.n_tried : 0;
+    wishes.is_other_edition = way->is_present;
     struct cs_upgrades *upgrades = CS_NEW(f->arena, struct cs_upgrades);
     struct cs_diags diags;
     cs_diags_init(&diags, f->arena);
@@ -215,6 +215,7 @@ static bool search_in(struct finding *f, struct cs_found_way *it, const struct c
     const struct cs_confirmed *best = cs_search_best(search);
     if (best != NULL) {
         cs_way_change(f->arena, &it->built, best->changes);
+        cs_way_review(f->arena, &it->built, f->ways->own->review);
         cs_way_quote(f->arena, &it->built, search->design, f->ways->own->design, &f->wishes);
         it->base = it->built.way.price;
         it->search = search;

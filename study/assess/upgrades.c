@@ -4,11 +4,15 @@
 
 #include "study/advice/prices.h"
 #include "study/advice/trials.h"
+#include "study/architectures/purchases.h"
 #include "study/assess/recipes.h"
 #include "study/assess/space.h"
 #include "study/evaluation/remembered.h"
 
-enum { USERS_MOST = 18 }; /* changes of the user's own */
+enum {
+    USERS_MOST = 18, /* changes of the user's own */
+    EDITIONS = 2     /* of SQL Server that a design with the least one can buy */
+};
 
 /* ---- The list ---- */
 
@@ -16,7 +20,8 @@ struct listing {
     const struct cs_source *source;
     struct cs_evidence evidence;
     struct cs_upgrade_recipes *recipes;
-    struct cs_changes made; /* in the evidence's design */
+    struct cs_changes made;          /* in the evidence's design */
+    const struct cs_upgrades *users; /* the list of the user's design, if this is another edition */
 };
 
 /* Its scenario is NULL if the changed design doesn't load. */
@@ -93,8 +98,8 @@ static bool add_remedy(const struct listing *listing, const struct cs_candidate 
 
 static void add_remedies(const struct listing *listing)
 {
-    const struct cs_candidates found = cs_candidates_find(&listing->evidence,
-                                                          CS_UPGRADES_MAX - USERS_MOST);
+    const size_t room = CS_UPGRADES_MAX - USERS_MOST - (listing->users != NULL ? EDITIONS : 0);
+    const struct cs_candidates found = cs_candidates_find(&listing->evidence, room);
     for (size_t i = 0; i < found.count; i++) {
         (void)add_remedy(listing, &found.list[i]);
     }
@@ -185,6 +190,41 @@ static bool add_sequels(struct cs_arena *arena, const struct listing *original, 
     return true;
 }
 
+/* The upgrade to the edition that a change of the user's design needs; none if the listing's design
+ * has it. */
+static cs_upgrade_set add_edition(const struct listing *listing, struct cs_changes changes)
+{
+    const struct cs_evidence *e = &listing->evidence;
+    struct cs_candidate edition;
+    if (!cs_edition_for(e->arena, listing->users, changes, e->scenario->design, &edition)) {
+        return 0;
+    }
+    const size_t place = place_of(listing->recipes, &edition);
+    return place < listing->recipes->count || add_remedy(listing, &edition) ? cs_only(place) : 0;
+}
+
+/* With a lower edition, the user's design keeps all its upgrades. The remedies among those that
+ * need more come back as sequels of that purchase. */
+static void add_from_users(const struct listing *listing)
+{
+    struct cs_upgrade_recipes *recipes = listing->recipes;
+    const struct cs_upgrade_recipes *all = listing->users->recipes;
+    for (size_t i = 0; i < all->count; i++) {
+        const struct cs_candidate *it = &all->of[i];
+        if (all->list[i].is_users) {
+            const cs_upgrade_set needs = add_edition(listing, it->changes);
+            const size_t place = recipes->count++;
+            recipes->of[place] = *it;
+            recipes->list[place] = all->list[i];
+            recipes->needs[place] = needs;
+            recipes->list[place].needs = needs == 0 ? NULL
+                                                    : recipes->list[cs_first_upgrade(needs)].id;
+        } else if (all->needs[i] == 0 && place_of(recipes, it) == recipes->count) {
+            (void)add_edition(listing, it->changes);
+        }
+    }
+}
+
 static bool add_tried(const struct listing *listing, struct cs_given_text given, size_t number,
                       struct cs_diags *diags)
 {
@@ -235,7 +275,7 @@ static bool add_users(const struct listing *listing, const struct cs_upgrade_wis
                                                ? stored->tried[i]
                                                : (struct cs_given_text){wishes->tried[i - n_stored],
                                                                         "--try", 0, 0};
-        if (!add_tried(listing, given, i + 1, diags) && wishes->checked == NULL) {
+        if (!add_tried(listing, given, i + 1, diags)) {
             return false;
         }
     }
@@ -251,14 +291,17 @@ bool cs_upgrades_find(struct cs_arena *arena, const struct cs_source *source,
     recipes->made->arena = arena;
     cs_peek_prices(arena, wishes, recipes);
     struct listing listing = {source, evidence_of(arena, source, recipes, CS_NO_CHANGES, diags),
-                              recipes, CS_NO_CHANGES};
+                              recipes, CS_NO_CHANGES,
+                              wishes->is_other_edition ? wishes->checked : NULL};
     listing.evidence.review = cs_source_review(arena, source, CS_NO_CHANGES, NULL);
     if (listing.evidence.scenario == NULL) {
         return false;
     }
     recipes->break_even = cs_cards_break_even(&listing.evidence);
     add_remedies(&listing);
-    if (!add_users(&listing, wishes, diags)) {
+    if (listing.users != NULL) {
+        add_from_users(&listing);
+    } else if (wishes->checked == NULL && !add_users(&listing, wishes, diags)) {
         return false;
     }
     for (size_t i = 0; i < listing.recipes->count; i++) { /* the list grows */

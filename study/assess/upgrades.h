@@ -20,10 +20,12 @@ struct cs_upgrade_wishes {
     const char *const *prices; /* of --price: "ID=AMOUNT" */
     size_t n_prices;
     const char *budget; /* of --budget: an amount, which may be 0; NULL: not given */
-    /* The list of another design for which all this was valid; NULL. Nothing is refused then: an id
-     * may be unknown, a price in another currency counts as none, and a change that doesn't load is
-     * left out. */
+    /* The list of the user's design, for which all this was valid; NULL: this is that design.
+     * Nothing is refused then: an id may be unknown, and a price in another currency counts as
+     * none. The user's own changes are left out, unless the design differs at most in its edition.
+     */
     const struct cs_upgrades *checked;
+    bool is_other_edition;
 };
 
 struct cs_upgrades {

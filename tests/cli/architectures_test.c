@@ -320,11 +320,25 @@ Test(architectures, own_changes_are_tried_with_the_least_edition)
            "--target 'Log in=99.98%' --forbid mirror --forbid controller "
            "--try 'Second controller: Storage.Controllers=[A,B]' " CHANGES_OF("cluster"),
            0, "[\"Standard\",true]");
+}
+
 #define DATABASES "SqlServer.AvailabilityGroups[0].Databases="
-    expect(GROUP "--force >o; " COMPARE "--target 'Log in=99.98%' --set '" DATABASES
-                 "[Surveillance]' --try 'Needs Enterprise: " DATABASES
-                 "[Surveillance,Surveillance_IDP]' " CHANGES_OF("availability-group"),
-           0, "[\"Standard\",false]");
+#define BASIC_GROUP                                                                                \
+    COMPARE "--target 'Log in=99.95%' --price sql-licence:Standard=4000 "                          \
+            "--price sql-licence:Enterprise=15000 --set '" DATABASES "[Surveillance]' "
+#define REVISED                                                                                    \
+    "--json | jq -c '.architectures.ways[] | select(.id == \"availability-group\") | "             \
+    "[.edition, .improvements[].id, .price]'"
+
+Test(architectures, a_change_that_needs_the_users_edition_is_bought_with_it)
+{
+    expect(GROUP ">o; " BASIC_GROUP REVISED, 0,
+           "[\"Enterprise\",\"sql-licence:Enterprise\",\"ag-database:AG1\",\"15,000\"]");
+    expect(BASIC_GROUP "--width 300", 0, "As designed: The design review finds 2 errors");
+    expect(BASIC_GROUP "--forbid sql-licence:Enterprise " REVISED, 0, "[\"Standard\",\"4,000\"]");
+    expect(BASIC_GROUP "--forbid ag-database --price try:1=100 --try 'All: " DATABASES
+                       "[Surveillance,Surveillance_IDP,SurveillanceLogServerV2]' " REVISED,
+           0, "[\"Enterprise\",\"sql-licence:Enterprise\",\"try:1\",\"15,100\"]");
 }
 
 Test(architectures, a_clustered_instance_in_place_of_express_needs_a_licence)

@@ -321,14 +321,12 @@ Test(upgrades, refuse_invalid_wishes)
         {.price = "mirror=USD 5", .message = "the same currency"},
     };
     for (size_t i = 0; i < CS_LEN(cases); i++) {
-        const struct cs_upgrade_wishes wishes = {&cases[i].tried,
-                                                 cases[i].tried != NULL,
-                                                 &cases[i].forbidden,
-                                                 cases[i].forbidden != NULL,
-                                                 &cases[i].price,
-                                                 cases[i].price != NULL,
-                                                 NULL,
-                                                 false};
+        const struct cs_upgrade_wishes wishes = {.tried = &cases[i].tried,
+                                                 .n_tried = cases[i].tried != NULL,
+                                                 .forbidden = &cases[i].forbidden,
+                                                 .n_forbidden = cases[i].forbidden != NULL,
+                                                 .prices = &cases[i].price,
+                                                 .n_prices = cases[i].price != NULL};
         cr_expect_eq(find(GUIDE, "Costs={node:EUR 9}", wishes).count, 0, "%s", cases[i].message);
         cr_assert_eq(diags.count, 1, "%s", cases[i].message);
         cr_expect_not_null(strstr(diags.kept[0].message, cases[i].message), "%s",

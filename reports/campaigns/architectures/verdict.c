@@ -282,13 +282,15 @@ static const char *say_cautions(const struct cs_document *words, const struct cs
                                    ? cs_doc_fixed(words, CS_T_WEAK_SOME_DARK)
                                    : NULL);
     for (const struct cs_way *it = all->ways; it < all->ways + all->n_ways; it++) {
-        if (it->n_errors > 0 && (it == choice || it->is_present)) {
-            const char *errors = CS_SAID(words, CS_T_WAYS_ERRORS, {"text", it->error},
-                                         {"count", cs_doc_number(words, it->n_errors)});
+        const bool is_corrected = it->is_present && it->n_errors == 0 && all->as_designed != NULL;
+        const struct cs_way *flawed = is_corrected ? all->as_designed : it;
+        if (flawed->n_errors > 0 && (it == choice || it->is_present)) {
+            const char *name = cs_doc_fixed(words,
+                                            is_corrected ? CS_T_AS_DESIGNED : it->type->title);
+            const char *errors = CS_SAID(words, CS_T_WAYS_ERRORS, {"text", flawed->error},
+                                         {"count", cs_doc_number(words, flawed->n_errors)});
             text = cs_join(words, text, " ",
-                           CS_SAID(words, CS_T_WAYS_TITLED,
-                                   {"name", cs_doc_fixed(words, it->type->title)},
-                                   {"value", errors}));
+                           CS_SAID(words, CS_T_WAYS_TITLED, {"name", name}, {"value", errors}));
         }
     }
     return cs_join(words, text, " ", say_misfits(words, all));
