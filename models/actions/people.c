@@ -134,7 +134,7 @@ PERSON(hang_component)
         return cs_refused(several_copies, 0);
     }
     int machine = cs_copy_machine(w, copy);
-    if (!cs_copy_runs(w, copy) || !cs_machines_talk(w, machine, machine)) {
+    if (!cs_copy_runs(w, copy) || !cs_machine_runs(w, machine)) {
         return cs_refused("the service does not run", 0);
     }
     if (w->copy_runs[copy].hung) {
@@ -518,7 +518,7 @@ PERSON(set_external_provider)
 static struct cs_outcome begin(struct cs_world *w, const struct cs_action_spec *action)
 {
     int machine = cs_machine_of(w, action);
-    if (machine != CS_NONE && !cs_machines_talk(w, machine, machine)) {
+    if (machine != CS_NONE && !cs_machine_runs(w, machine)) {
         return cs_refused("Windows does not run on the machine", 0);
     }
     (void)cs_procedure_begin(w, (uint32_t)(action - w->scenario->actions));

@@ -41,7 +41,7 @@ static void recorder_blocks(struct cs_walk *walk, int recorder)
         w->design->xprotect.props[CS_P_SHUTDOWN_ON_STORAGE_FAILURE].value != 0 &&
             cs_has_fault(w, CS_V_FAIL_VIDEO_STORAGE, recorder),
         w->names.component[recorder], CS_ON(CS_M_COMPONENT, recorder, CS_V_FAIL_VIDEO_STORAGE));
-    if (!has_shut_down || (machine != CS_NONE && !cs_machines_find(w, machine, machine))) {
+    if (!has_shut_down || (machine != CS_NONE && !cs_machine_runs(w, machine))) {
         (void)cs_process_blocks(walk, recorder, machine);
     }
     if (copy != CS_NONE) {

@@ -32,7 +32,7 @@ static void domain_servers_block(struct cs_walk *walk, int machine, bool dns)
 bool cs_directory_blocks(struct cs_walk *walk, int machine)
 {
     const int mark = walk->count;
-    if (machine != CS_NONE && cs_machines_find(walk->w, machine, machine) &&
+    if (machine != CS_NONE && cs_machine_runs(walk->w, machine) &&
         !cs_domain_reached(walk->w, machine)) {
         domain_servers_block(walk, machine, false);
     }
@@ -43,7 +43,7 @@ bool cs_directory_blocks(struct cs_walk *walk, int machine)
 static int running_owner(const struct cs_world *w, int resource)
 {
     int owner = cs_resource_owner(w, resource);
-    return owner != CS_NONE && cs_machines_find(w, owner, owner) ? owner : CS_NONE;
+    return owner != CS_NONE && cs_machine_runs(w, owner) ? owner : CS_NONE;
 }
 
 static int name_blocks(struct cs_walk *walk, struct cs_endpoint address, int from)
@@ -74,7 +74,7 @@ int cs_address_blocks(struct cs_walk *walk, struct cs_endpoint address, int from
                       : cs_supervisor_of_address(address)->holder(w, address, from);
     if (machine == CS_NONE && address.is_virtual) {
         machine = cs_pair_leader(w);
-        if (!cs_path_blocks(walk, from, machine) && cs_machines_find(w, from, from)) {
+        if (!cs_path_blocks(walk, from, machine) && cs_machine_runs(w, from)) {
             (void)cs_pair_blocks(walk);
         }
     }
@@ -204,7 +204,7 @@ bool cs_process_blocks(struct cs_walk *walk, int component, int machine)
             return cs_resource_blocks(walk, w->copies[first].resource);
         }
     } else if (by == &cs_by_pair &&
-               (copy == CS_NONE || !by->runs(w, copy) || !cs_machines_find(w, machine, machine))) {
+               (copy == CS_NONE || !by->runs(w, copy) || !cs_machine_runs(w, machine))) {
         return cs_pair_blocks(walk);
     } else if (copy != CS_NONE && !machine_blocks(walk, &w->copies[copy])) {
         own_process_blocks(walk, copy);

@@ -91,7 +91,7 @@ static void supply_blocks(struct cs_walk *walk, int machine)
 bool cs_machine_blocks(struct cs_walk *walk, int machine)
 {
     const struct cs_world *w = walk->w;
-    if (cs_machines_find(w, machine, machine)) {
+    if (cs_machine_runs(w, machine)) {
         return false;
     }
     const int mark = walk->count, computer = machine - w->design->n_nodes;

@@ -247,7 +247,7 @@ static cs_time stall_limit(const struct cs_world *w)
 /* The disk timeout is over. Only a machine whose Windows is up can stall; any other stops (F48). */
 static void lose_datastore(struct cs_world *w, int machine)
 {
-    if (stall_limit(w) == 0 || !(is_frozen(w, machine) || cs_machines_find(w, machine, machine))) {
+    if (stall_limit(w) == 0 || !(is_frozen(w, machine) || cs_machine_runs(w, machine))) {
         (void)cs_machine_cut_off(w, machine, w->names.target);
         return;
     }

@@ -71,7 +71,7 @@ int cs_database_user(const struct cs_world *w, int copy)
 {
     const struct cs_copy *it = &w->copies[copy];
     bool uses = w->design->components[it->component].database != CS_NONE;
-    return uses && cs_machines_talk(w, it->machine, it->machine) ? it->machine : CS_NONE;
+    return uses && cs_machine_runs(w, it->machine) ? it->machine : CS_NONE;
 }
 
 const char *cs_database_refusal(const struct cs_world *w, int database)
@@ -83,7 +83,7 @@ const char *cs_database_refusal(const struct cs_world *w, int database)
         return "its instance does not respond"; /* no resource shows that */
     }
     if (w->instances[instance].way == &cs_sql_standalone && w->instance_runs[instance].worked &&
-        cs_machines_talk(w, machine, machine) && is_cut_off(w, machine)) {
+        cs_machine_runs(w, machine) && is_cut_off(w, machine)) {
         return "no application reaches its server";
     }
     return machine == CS_NONE                     ? NULL

@@ -140,12 +140,18 @@ static enum lack cameras(const struct cs_world *w, int recorder, int machine)
                : NOTHING;
 }
 
+/* From CS_NONE, any machine that runs is. */
+static bool is_reached(const struct cs_world *w, int from, int machine)
+{
+    return from == CS_NONE ? cs_machine_runs(w, machine) : cs_machines_talk(w, from, machine);
+}
+
 /* The machine on which the recording server runs, if `from` reaches it (CS_NONE: itself). */
 static int own_machine(const struct cs_world *w, int component, int from)
 {
     for (int i = w->first_copy[component]; i < w->first_copy[component + 1]; i++) {
         int machine = cs_copy_machine(w, i);
-        if (cs_copy_runs(w, i) && cs_machines_talk(w, from == CS_NONE ? machine : from, machine)) {
+        if (cs_copy_runs(w, i) && is_reached(w, from, machine)) {
             return machine;
         }
     }
@@ -161,7 +167,7 @@ static enum lack find_video(const struct cs_world *w, int component, int from, i
     enum lack why = cameras(w, component, *machine);
     int standby = cs_standby_of(w, component);
     int other = standby == CS_NONE ? CS_NONE : cs_copy_machine(w, standby);
-    if (other == CS_NONE || !cs_machines_talk(w, from == CS_NONE ? other : from, other) ||
+    if (other == CS_NONE || !is_reached(w, from, other) ||
         (from != CS_NONE && !w->copy_runs[standby].is_announced)) {
         return why;
     }
@@ -243,7 +249,7 @@ static enum lack found_at_its_address(struct view *view, int component, int from
     for (int i = w->first_copy[component]; i < w->first_copy[component + 1]; i++) {
         int machine = cs_copy_machine(w, i);
         bool found = cs_registered_leads_to(w, w->design->components[component].type,
-                              from == CS_NONE ? machine : from, machine);
+                                            from == CS_NONE ? machine : from, machine);
         if (!cs_copy_works(w, i)) {
             continue;
         }

@@ -358,7 +358,7 @@ static bool has_needs(const void *v, uint32_t c)
     const struct cs_component *component = component_of(w, copy);
     unsigned needs = needs_of(w, copy);
     int machine = cs_copy_machine(w, copy);
-    if (!cs_machines_talk(w, machine, machine) || w->copy_runs[copy].hung) { /* stands still */
+    if (!cs_machine_runs(w, machine) || w->copy_runs[copy].hung) { /* stands still */
         return false;
     }
     const struct cs_supervisor *supervisor = cs_supervisor_of(w, copy);
@@ -760,7 +760,7 @@ bool cs_copy_start(struct cs_world *w, int copy)
     struct cs_copy_run *run = &w->copy_runs[copy];
     int machine = cs_copy_machine(w, copy);
     bool idle = run->state == CS_COPY_STOPPED || run->state == CS_COPY_FAILED;
-    if (!idle || !cs_machines_talk(w, machine, machine) ||
+    if (!idle || !cs_machine_runs(w, machine) ||
         (w->copies[copy].is_mirrored && !runs_supervised(w, copy))) {
         return false;
     }
@@ -938,6 +938,7 @@ void cs_components_reset(struct cs_world *w, uint64_t seed, uint32_t replication
     }
     w->g->registered_node = w->g->login_node;
     empty_databases(w);
+    cs_machines_look(w);
     settle_at_start(w);
     for (int i = 0; i < w->n_copies; i++) {
         struct cs_copy_run *run = &w->copy_runs[i];
@@ -947,6 +948,7 @@ void cs_components_reset(struct cs_world *w, uint64_t seed, uint32_t replication
         }
     }
     cs_clients_look(w, CS_NEWS_OF_SOFTWARE);
+    cs_machines_looked(w);
 }
 
 #define MACHINE_DEF    "models/xprotect/component.def"

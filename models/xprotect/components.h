@@ -44,7 +44,7 @@ static inline bool cs_copy_works(const struct cs_world *w, int copy)
     uint8_t state = w->copy_runs[copy].state;
     int machine = cs_copy_machine(w, copy);
     return (state == CS_COPY_RUNNING || state == CS_COPY_STANDING_IN) &&
-           cs_machines_talk(w, machine, machine); /* which may have gone down at this instant */
+           cs_machine_runs(w, machine); /* which may have gone down at this instant */
 }
 /* Its process is there: one that starts has one. */
 static inline bool cs_copy_is_up(const struct cs_world *w, int copy)

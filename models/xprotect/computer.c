@@ -33,7 +33,7 @@ bool cs_computer_has_windows(const struct cs_world *w, int computer)
     return cs_computer_runs(w, computer) || w->computers[computer].state == CS_CPU_FROZEN;
 }
 
-static bool machine_runs(const struct cs_world *w, int machine)
+bool cs_machine_runs(const struct cs_world *w, int machine)
 {
     int nodes = w->design->n_nodes;
     return machine < nodes ? cs_host_runs(w, machine) : cs_computer_runs(w, machine - nodes);
@@ -49,30 +49,24 @@ bool cs_machine_is_plugged_in(const struct cs_world *w, int machine)
                     design->networks[k].props[CS_P_ROLE].value == 3 &&
                     !w->interfaces[machine * design->n_networks + k].pulled);
     }
-    return is && machine_runs(w, machine);
+    return is && cs_machine_runs(w, machine);
 }
 
-/* The networks that the machine is on and that carry what it sends, as a mask. */
-static uint32_t networks_of(const struct cs_world *w, int machine)
+/* Whether the machine is on the network, and that carries what it sends. */
+static bool has_link(const struct cs_world *w, int machine, int network)
 {
-    int nodes = w->design->n_nodes;
-    uint32_t on = 0;
-    if (machine >= nodes) {
-        int network = w->design->computers[machine - nodes].network;
-        bool cut = network == CS_NONE || w->computers[machine - nodes].unplugged ||
-                   (w->g->cuts != 0 && !cs_linked_to_network(w, machine, network));
-        return cut || w->networks[network].failed ? 0 : 1U << network;
+    const int computer = machine - w->design->n_nodes;
+    if (computer < 0) {
+        return cs_link_up(w, machine, network);
     }
-    for (int k = 0; k < w->design->n_networks; k++) {
-        on |= cs_link_up(w, machine, k) ? 1U << k : 0;
-    }
-    return on;
+    return w->design->computers[computer].network == network && !w->computers[computer].unplugged &&
+           !w->networks[network].failed &&
+           (w->g->cuts == 0 || cs_linked_to_network(w, machine, network));
 }
 
 bool cs_machine_is_on(const struct cs_world *w, int machine, int network)
 {
-    return (networks_of(w, machine) >> network & 1U) != 0 &&
-           w->networks[network].loss_ppm < 1000000;
+    return has_link(w, machine, network) && w->networks[network].loss_ppm < 1000000;
 }
 
 bool cs_machine_reaches_network(const struct cs_world *w, int machine, int network)
@@ -81,10 +75,10 @@ bool cs_machine_reaches_network(const struct cs_world *w, int machine, int netwo
     int computer = machine - design->n_nodes;
     bool is_connected = computer < 0 ? cs_has(design->networks[network].nodes, machine)
                                      : design->computers[computer].network == network;
-    if (!machine_runs(w, machine) || w->networks[network].loss_ppm >= 1000000) {
+    if (!cs_machine_runs(w, machine) || w->networks[network].loss_ppm >= 1000000) {
         return false;
     }
-    return is_connected ? (networks_of(w, machine) >> network & 1U) != 0
+    return is_connected ? has_link(w, machine, network)
                         : !w->networks[network].failed &&
                               (w->g->cuts == 0 || cs_linked_to_network(w, machine, network));
 }
@@ -152,10 +146,22 @@ void cs_machines_looked(struct cs_world *w)
     w->looking = false;
 }
 
+/* Whether the machine is on another network that this one has a route to. */
+static bool is_routed_to(const struct cs_world *w, int network, int machine)
+{
+    const uint32_t others = w->design->networks[network].routed_to & ~(1U << network);
+    for (int k = 0; k < w->design->n_networks; k++) {
+        if ((others >> k & 1U) != 0 && has_link(w, machine, k)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool talk(const struct cs_world *w, int a, int b)
 {
     const struct cs_design *design = w->design;
-    if (!machine_runs(w, a) || !machine_runs(w, b)) {
+    if (!cs_machine_runs(w, a) || !cs_machine_runs(w, b)) {
         return false;
     }
     if (a == b) {
@@ -164,16 +170,9 @@ static bool talk(const struct cs_world *w, int a, int b)
     if (w->g->cuts != 0 && !cs_linked_machines(w, a, b)) {
         return false;
     }
-    uint32_t of_a = networks_of(w, a);
-    uint32_t of_b = networks_of(w, b);
-    for (int k = 0; k < design->n_networks && of_a >> k != 0; k++) {
-        uint32_t own = 1U << k;
-        if ((of_a & own) == 0 || design->networks[k].props[CS_P_ROLE].value != 3 ||
-            w->networks[k].loss_ppm >= 1000000) {
-            continue;
-        }
-        if ((design->networks[k].routed_to & ~own & of_b) != 0 ||
-            ((of_b & own) != 0 && same_side(w, a, b, k))) {
+    for (int k = 0; k < design->n_networks; k++) {
+        if (design->networks[k].props[CS_P_ROLE].value == 3 && cs_machine_is_on(w, a, k) &&
+            ((has_link(w, b, k) && same_side(w, a, b, k)) || is_routed_to(w, k, b))) {
             return true;
         }
     }

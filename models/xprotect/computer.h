@@ -10,8 +10,10 @@ void cs_computers_reset(struct cs_world *w, uint64_t seed, uint32_t replication)
 bool cs_computer_runs(const struct cs_world *w, int computer);
 /* Whether Windows is there, though it may stand still. */
 bool cs_computer_has_windows(const struct cs_world *w, int computer);
-/* Whether two machines reach each other over a network for clients: nodes are 0 …, computers follow
- * them (n_nodes + computer). A machine always reaches itself while it runs. */
+/* Machines are the nodes, 0 …, and then the computers (n_nodes + computer). */
+bool cs_machine_runs(const struct cs_world *w, int machine);
+/* Whether two machines reach each other over a network for clients. A machine always reaches itself
+ * while it runs. */
 bool cs_machines_find(const struct cs_world *w, int a, int b);
 static inline bool cs_machines_talk(const struct cs_world *w, int a, int b)
 {

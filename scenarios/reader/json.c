@@ -330,7 +330,7 @@ cJSON *cs_json_member(const cJSON *object, const char *key)
         return NULL;
     }
     for (cJSON *child = object->child; child != NULL; child = child->next) {
-        if (strcmp(child->string, key) == 0) {
+        if (child->string[0] == key[0] && strcmp(child->string, key) == 0) { /* saves most calls */
             return child;
         }
     }
