@@ -411,12 +411,14 @@ bool cs_is_workstation(const struct cs_design *d, int computer)
     bool people = false;
     for (int i = 0; i < d->n_components; i++) {
         const struct cs_component *c = &d->components[i];
-        bool client = c->type == CS_C_SMART_CLIENT || c->type == CS_C_MANAGEMENT_CLIENT ||
-                      c->type == CS_C_TRUSTED_SERVER;
-        if (c->computer == computer && !client) {
+        if (c->computer != computer) {
+            continue;
+        }
+        if (c->type != CS_C_SMART_CLIENT && c->type != CS_C_MANAGEMENT_CLIENT &&
+            c->type != CS_C_TRUSTED_SERVER) {
             return false;
         }
-        people = people || c->computer == computer;
+        people = true;
     }
     return people && cs_pair_node_on(d, computer) == CS_NONE;
 }

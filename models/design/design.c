@@ -198,7 +198,7 @@ static bool same_text(const char *a, size_t a_length, const char *b, size_t b_le
 
 static bool is_host(const char *name, const char *host, size_t length)
 {
-    return name != NULL && same_text(name, strlen(name), host, length);
+    return name != NULL && same_text(name, length, host, length) && name[length] == '\0';
 }
 
 /* What of a Network Name resource's name is its DNS name, by its place in `name`. */

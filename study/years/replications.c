@@ -57,7 +57,8 @@ static void run_batch(void *context, size_t job)
     struct place *place = &running->places[job % running->window];
     uint32_t first = (uint32_t)(wanted->first + (uint64_t)job * CS_REPLICATIONS_PER_BATCH);
     uint32_t count = batch_size(wanted, job);
-    if (place->arena == NULL) {
+    const bool is_new = place->arena == NULL;
+    if (is_new) {
         build_engine(wanted, running->is_in_turn, place);
     }
     if (wanted->contest != NULL) {
@@ -65,7 +66,7 @@ static void run_batch(void *context, size_t job)
         cs_contest_run(place->contest_engine, first, count, place->contest_tally);
         return;
     }
-    if (!running->is_in_turn) {
+    if (!running->is_in_turn && !is_new) { /* reading a new tally maps all its pages */
         cs_tally_clear(place->tally);
     }
     if (wanted->followed != NULL) {
