@@ -153,6 +153,8 @@ check(conclusions/replicas conclusions+ci COST 20
       RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 14 --designs 1)
 check(conclusions/pair conclusions+ci COST 20
       RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 17 --designs 1)
+check(conclusions/least-edition conclusions COST 40
+      RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 16221 --only architectures)
 check(conclusions/lucky-draft conclusions COST 40
       RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 8063 --only any-start)
 check(conclusions/lucky-plan conclusions COST 40

@@ -1,5 +1,5 @@
 // Flaws that the generator plants, and how to see that a command has found them.
-import { hasDisks, hasReplicas, isCluster, isSpread } from './options.mjs';
+import { hasDisks, hasReplicas, isCluster, isSpread, isXProtect } from './options.mjs';
 
 /** @import { Options } from './options.mjs' */
 /** @import { Json } from './program.mjs' */
@@ -80,6 +80,13 @@ export const FLAWS = [
         plant: content => { content.SqlServer.AvailabilityGroups[0].Replicas[1].SuspendedFor = '2h'; },
         checks: ['CHK-AG-SUSPENDED'],
         words: /not\s+synchronized|Resume\s+data\s+movement/,
+    },
+    {
+        name: 'databases outside the availability group',
+        fits: options => hasReplicas(options) && isXProtect(options),
+        plant: content => { content.SqlServer.AvailabilityGroups[0].Databases = ['Surveillance']; },
+        checks: ['CHK-AG-DATABASE'],
+        words: /in\s+no\s+availability|remaining\s+databases/,
     },
     {
         name: 'no witness',

@@ -180,6 +180,12 @@ function choiceIsTheBest(sample, expect) {
     }
 }
 
+/**
+ * Only compare starts from the least edition, so a change may have to buy the plan's own.
+ * @param {string[]} ids
+ */
+const withoutEdition = ids => ids.filter(id => !id.startsWith('sql-licence:'));
+
 /** @type {Check} */
 function assessHasTheSameAnswer(sample, expect) {
     const present = waysOf(sample).find(way => way.present);
@@ -200,7 +206,7 @@ function assessHasTheSameAnswer(sample, expect) {
     const other = assessment.architecture;
     if (!present.notes) { // else it does without optional parts of the plan
         const ids = present.improvements.map((/** @type {Json} */ { id }) => id);
-        same('changes', ids, assessment.after.changes);
+        same('changes', withoutEdition(ids), withoutEdition(assessment.after.changes));
     }
     if (other) {
         const way = ways.find((/** @type {Json} */ { id }) => id === other.id);
