@@ -305,7 +305,8 @@ static bool is_broken(const struct cs_diags *const *wrong, size_t count)
 
 static bool is_about_changes(const struct cs_diags *wrong)
 {
-    size_t kept = wrong->count < CS_DIAGS_KEPT ? wrong->count : CS_DIAGS_KEPT;
+    size_t more = 0;
+    const size_t kept = cs_diags_shown(wrong, &more);
     for (size_t i = 0; i < kept; i++) {
         if (change_of(&wrong->kept[i]) > 0) {
             return true;
@@ -317,7 +318,8 @@ static bool is_about_changes(const struct cs_diags *wrong)
 static void place_mistakes(struct planning *planning, const struct cs_planned *scenario,
                            const struct cs_suite_variant *variant, const struct cs_diags *wrong)
 {
-    size_t kept = wrong->count < CS_DIAGS_KEPT ? wrong->count : CS_DIAGS_KEPT;
+    size_t more = 0;
+    const size_t kept = cs_diags_shown(wrong, &more);
     for (size_t i = 0; i < kept; i++) {
         if (change_of(&wrong->kept[i]) > 0) {
             place_mistake(planning, variant, &wrong->kept[i], name_of(planning, scenario, variant));

@@ -110,7 +110,9 @@ static const struct cs_design *load_tried(struct cs_arena *arena, const struct c
     struct cs_diags own;
     cs_diags_init(&own, arena);
     const struct cs_design *changed = cs_source_design(arena, source, changes, &own);
-    for (size_t i = 0; changed == NULL && i < own.count && i < CS_LEN(own.kept); i++) {
+    size_t more = 0;
+    const size_t count = changed == NULL ? cs_diags_shown(&own, &more) : 0;
+    for (size_t i = 0; i < count; i++) {
         struct cs_diag diag = own.kept[i];
         diag.file = given.file;
         diag.line = given.line;

@@ -38,6 +38,15 @@ Test(suites, name_a_case_for_each_scenario_variant_and_seed)
            0, "same");
 }
 
+Test(suites, and_own_changes_report_an_error_that_occurs_in_several_places)
+{
+    expect("@ init design d.json --template xprotect >o; @ assess d.json --try 'T: SqlServer=null'",
+           2, "The same error occurs in");
+    expect("echo '{\"scenarios\":[\"" CS_SOURCE_DIR "/scenarios/xprotect/xp-node-restart.json\"],"
+           "\"set\":{\"SqlServer.Databases\":[]}}' >s.json; @ test s.json --width 300",
+           2, "The same error occurs in");
+}
+
 Test(suites, need_no_seeds_and_no_matrix)
 {
     expect(BOTH SUITE "{\"scenarios\":[\"../all/good.json\",\"../all\"]}\nE\n@ test ci --verbose",
