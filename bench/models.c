@@ -9,7 +9,7 @@
 
 #include "models/run.h"
 #include "oracle/oracle.h"
-#include "scenarios/reader/load.h"
+#include "scenarios/src/reader/load.h"
 
 enum { REPEATS_MOST = 64, WEEKS = 52 };
 

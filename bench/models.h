@@ -4,7 +4,7 @@
 
 #include <stdbool.h>
 
-#include "scenarios/reader/load.h"
+#include "scenarios/src/reader/load.h"
 
 /* Prints the table; `repeats` runs of each, of which the median counts. False when a run or the
  * program itself failed. */

@@ -3,7 +3,7 @@
 #include "cli/options.h"
 #include "cli/require_targets.h"
 #include "cli/workers.h"
-#include "scenarios/check/check.h"
+#include "scenarios/src/check/check.h"
 #include "study/evaluation/standings.h"
 
 /* Of the design as it is. */

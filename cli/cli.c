@@ -10,7 +10,7 @@
 #include "cli/patterns.h"
 #include "cli/system/os.h"
 #include "cli/warnings.h"
-#include "scenarios/reader/file.h"
+#include "scenarios/src/reader/file.h"
 #include "sim/base/spelling.h"
 
 const struct cs_command *const cs_commands[] = {

@@ -4,7 +4,7 @@
 
 #include "oracle/oracle.h"
 #include "reports/formats/terminal.h"
-#include "scenarios/reader/load.h"
+#include "scenarios/src/reader/load.h"
 #include "sim/base/text.h"
 
 /* Exit statuses of the program. */

@@ -13,7 +13,7 @@
 #include "reports/campaigns/change_title.h"
 #include "reports/campaigns/sizing_report.h"
 #include "reports/campaigns/verdicts.h"
-#include "scenarios/reader/override.h"
+#include "scenarios/src/reader/override.h"
 #include "study/architectures/purchases.h"
 #include "study/years/comparison.h"
 #include "study/years/price.h"

@@ -9,7 +9,7 @@
 #include "models/actions/ranges.h"
 #include "models/design/design.h"
 #include "models/run.h"
-#include "scenarios/check/check.h"
+#include "scenarios/src/check/check.h"
 #include "sim/kernel/machine.h"
 #include "study/advice/advice.h"
 

@@ -6,7 +6,7 @@
 #include "cli/paths.h"
 #include "cli/warnings.h"
 #include "reports/language/screen.h"
-#include "scenarios/reader/design/targets.h"
+#include "scenarios/src/reader/design/targets.h"
 #include "sim/base/json_writer.h"
 #include "study/faults/catalogue.h"
 #include "study/faults/duration.h"

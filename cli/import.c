@@ -15,7 +15,7 @@
 #include "import/design/design.h"
 #include "import/incidents/incidents.h"
 #include "import/trace/trace.h"
-#include "scenarios/reader/file.h"
+#include "scenarios/src/reader/file.h"
 
 /* What the command line asks for, and what was found. */
 struct order {

@@ -10,8 +10,8 @@
 #include "cli/recorders.h"
 #include "cli/system/os.h"
 #include "cli/warnings.h"
-#include "scenarios/reader/save.h"
-#include "scenarios/reader/schema.h"
+#include "scenarios/src/reader/save.h"
+#include "scenarios/src/reader/schema.h"
 
 /* ---- What is asked for on the command line ---- */
 

@@ -5,7 +5,7 @@
 
 #include "cli/messages.h"
 #include "cli/warnings.h"
-#include "scenarios/reader/design/targets.h"
+#include "scenarios/src/reader/design/targets.h"
 
 bool cs_targets_check(const struct cs_args *args)
 {

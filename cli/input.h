@@ -3,7 +3,7 @@
 #define CS_CLI_INPUT_H
 
 #include "cli/cli.h"
-#include "scenarios/reader/source.h"
+#include "scenarios/src/reader/source.h"
 
 /* Reads the file at `path`. Call cs_targets_check first. The source is the arena's. */
 const struct cs_source *cs_open_input(const struct cs_args *args, struct cs_arena *arena,

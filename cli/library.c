@@ -5,7 +5,7 @@
 #include "cli/paths.h"
 #include "cli/system/os.h"
 #include "cli/test/plan.h"
-#include "scenarios/reader/file.h"
+#include "scenarios/src/reader/file.h"
 
 static const char library_name[] = "scenarios";
 

@@ -8,9 +8,9 @@
 #include "import/import.h"
 #include "reports/formats/format.h"
 #include "reports/formats/word/word.h"
-#include "scenarios/reader/file.h"
-#include "scenarios/reader/json.h"
-#include "scenarios/reader/peek.h"
+#include "scenarios/src/reader/file.h"
+#include "scenarios/src/reader/json.h"
+#include "scenarios/src/reader/peek.h"
 #include "sim/base/spelling.h"
 
 const char cs_design_output[] = "FILE";

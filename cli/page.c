@@ -3,7 +3,7 @@
 #include "cli/outputs.h"
 #include "cli/system/os.h"
 #include "reports/formats/format.h"
-#include "scenarios/reader/file.h"
+#include "scenarios/src/reader/file.h"
 
 static const char page[] = "clustersim.html";
 

@@ -5,7 +5,7 @@
 
 #include "cli/library.h"
 #include "cli/system/os.h"
-#include "scenarios/reader/peek.h"
+#include "scenarios/src/reader/peek.h"
 
 bool cs_parts_read_shard(const struct cs_args *args, uint64_t *shard, uint64_t *shards)
 {

@@ -5,8 +5,8 @@
 #include "cli/cli.h"
 #include "cli/system/os.h"
 #include "reports/language/shell.h"
-#include "scenarios/reader/file.h"
-#include "scenarios/reader/override.h"
+#include "scenarios/src/reader/file.h"
+#include "scenarios/src/reader/override.h"
 
 bool cs_ends_with(const char *text, const char *end)
 {

@@ -7,8 +7,8 @@
 #include "cli/paths.h"
 #include "cli/system/os.h"
 #include "cli/test/plan.h"
-#include "scenarios/reader/file.h"
-#include "scenarios/reader/peek.h"
+#include "scenarios/src/reader/file.h"
+#include "scenarios/src/reader/peek.h"
 
 struct files {
     const char **list;

@@ -5,8 +5,8 @@
 #include "cli/paths.h"
 #include "import/recorders/recorders.h"
 #include "import/spreadsheet/spreadsheet.h"
-#include "scenarios/reader/file.h"
-#include "scenarios/reader/save.h"
+#include "scenarios/src/reader/file.h"
+#include "scenarios/src/reader/save.h"
 #include "sim/base/json_writer.h"
 
 static const char *name_of(const struct cs_recorders_job *job)

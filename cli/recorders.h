@@ -3,7 +3,7 @@
 #define CS_CLI_RECORDERS_H
 
 #include "cli/cli.h"
-#include "scenarios/edit/recorders/recorders.h"
+#include "scenarios/src/edit/recorders/recorders.h"
 
 struct cs_recorders_job {
     const char *path;

@@ -3,8 +3,8 @@
 #include "cli/cli.h"
 #include "cli/paths.h"
 #include "cli/system/os.h"
-#include "scenarios/reader/file.h"
-#include "scenarios/reader/peek.h"
+#include "scenarios/src/reader/file.h"
+#include "scenarios/src/reader/peek.h"
 #include "sim/base/json_writer.h"
 
 /* A width that somebody typed: digits alone, from CS_PAPER_NARROWEST to 1000. */

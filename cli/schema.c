@@ -1,4 +1,4 @@
-#include "scenarios/reader/schema.h"
+#include "scenarios/src/reader/schema.h"
 
 #include "cli/cli.h"
 #include "cli/options.h"

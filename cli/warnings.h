@@ -7,7 +7,7 @@
 #define CS_CLI_WARNINGS_H
 
 #include "cli/cli.h"
-#include "scenarios/reader/source.h"
+#include "scenarios/src/reader/source.h"
 
 /* Lines such as "FILE:LINE:COLUMN: PATH: MESSAGE". */
 struct cs_warnings {

@@ -8,7 +8,7 @@ install(FILES ${CMAKE_CURRENT_BINARY_DIR}/clustersim.bash RENAME clustersim
 # The scenario library, without the code beside it.
 install(DIRECTORY scenarios DESTINATION ${CMAKE_INSTALL_DATADIR}/clustersim
         FILES_MATCHING PATTERN "*.json" PATTERN "*.story" PATTERN "README.md"
-        REGEX "scenarios/(check|edit|random|reader)$" EXCLUDE)
+        REGEX "scenarios/src$" EXCLUDE)
 install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DATADIR}/clustersim)  # its README links there
 install(FILES tools/debian/copyright DESTINATION ${CMAKE_INSTALL_DOCDIR})
 if(CS_ALONE)

@@ -119,7 +119,7 @@ function(cs_embed target name file)
     "extern const char cs_${name}[];\nconst char cs_${name}[] = {${bytes}0};\n")
   target_sources(${target} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/${name}.c)
 endfunction()
-cs_embed(cs_scenarios schema_parts scenarios/reader/schema.json.in)
+cs_embed(cs_scenarios schema_parts scenarios/src/reader/schema.json.in)
 cs_embed(cs_import collector_script import/collector/collect.ps1)
 # The style sheets and scripts of HTML reports, as arrays in C.
 file(GLOB html_parts CONFIGURE_DEPENDS

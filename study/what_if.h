@@ -2,7 +2,7 @@
 #ifndef CS_STUDY_WHAT_IF_H
 #define CS_STUDY_WHAT_IF_H
 
-#include "scenarios/reader/source.h"
+#include "scenarios/src/reader/source.h"
 #include "study/faults/catalogue.h"
 
 /* What a name stands for. Texts are the arena's. */

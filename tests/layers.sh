@@ -61,8 +61,8 @@ refuses oracle/bad.h cs_oracle '#include "vocabulary/faults.h"' \
     "layer 'oracle' may not include \"vocabulary/faults.h\""
 refuses oracle/bad.h cs_oracle '#include "reports/story/story.h"' \
     "layer 'oracle' may not include \"reports/story/story.h\""
-refuses models/bad.h cs_models '  #  include "scenarios/reader/load.h"' \
-    "layer 'models' may not include \"scenarios/reader/load.h\""
+refuses models/bad.h cs_models '  #  include "scenarios/src/reader/load.h"' \
+    "layer 'models' may not include \"scenarios/src/reader/load.h\""
 refuses models/bad.h cs_models '#include "../scenarios/load.h"' \
     "layer 'models' may not include \"../scenarios/load.h\""
 refuses models/bad.h cs_models '#include "design.h"' "layer 'models' may not include \"design.h\""

@@ -10,7 +10,7 @@
 #include "reports/acceptance/report.h"
 #include "reports/assessment/report.h"
 #include "reports/language/folders.h"
-#include "scenarios/reader/save.h"
+#include "scenarios/src/reader/save.h"
 #include "sim/base/json_writer.h"
 #include "study/architectures/purchases.h"
 #include "study/weak_points/result.h"

@@ -3,7 +3,7 @@
 
 #include "cli/patterns.h"
 #include "cli/workers.h"
-#include "scenarios/reader/save.h"
+#include "scenarios/src/reader/save.h"
 #include "study/acceptance/plan.h"
 
 struct cs_changes cs_assess_changes(const struct cs_assess_order *order,

@@ -8,7 +8,7 @@
 #include "cli/paths.h"
 #include "cli/warnings.h"
 #include "cli/workers.h"
-#include "scenarios/check/check.h"
+#include "scenarios/src/check/check.h"
 #include "sim/base/spelling.h"
 #include "study/evaluation/evaluation.h"
 

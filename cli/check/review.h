@@ -3,8 +3,8 @@
 #define CS_CLI_REVIEW_H
 
 #include "reports/review/review_report.h"
-#include "scenarios/check/check.h"
-#include "scenarios/reader/source.h"
+#include "scenarios/src/check/check.h"
+#include "scenarios/src/reader/source.h"
 
 /* The review with the results of the checks that are `chosen`; NULL: all. The arena's; its texts
  * are those of `review`. */

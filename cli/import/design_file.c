@@ -5,7 +5,7 @@
 
 #include "cli/outputs.h"
 #include "cli/system/os.h"
-#include "scenarios/reader/file.h"
+#include "scenarios/src/reader/file.h"
 
 enum { LONGEST_STEM = 63, MOST_NUMBERED_FILES = 999 };
 

@@ -8,7 +8,7 @@
 #include "cli/paths.h"
 #include "cli/progress.h"
 #include "cli/system/os.h"
-#include "scenarios/reader/file.h"
+#include "scenarios/src/reader/file.h"
 #include "sim/base/map.h"
 
 enum { MOST_PROBLEMS_SAID = 10, MOST_UNDATED_SAID = 3, PROGRESS_BYTES = 32 << 20 };

@@ -9,7 +9,7 @@
 #include "import/course/course.h"
 #include "import/design/design.h"
 #include "reports/incident/summary.h"
-#include "scenarios/reader/save.h"
+#include "scenarios/src/reader/save.h"
 #include "study/replay/replay.h"
 
 /* NULL after messages. */

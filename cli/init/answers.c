@@ -5,9 +5,9 @@
 #include "cli/cli.h"
 #include "cli/init/choices.h"
 
-#include "scenarios/reader/design/targets.h"
-#include "scenarios/reader/load.h"
-#include "scenarios/reader/reader.h"
+#include "scenarios/src/reader/design/targets.h"
+#include "scenarios/src/reader/load.h"
+#include "scenarios/src/reader/reader.h"
 #include "sim/base/json_writer.h"
 #include "sim/base/spelling.h"
 #include "study/faults/catalogue.h"

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "scenarios/reader/reader.h"
+#include "scenarios/src/reader/reader.h"
 #include "sim/base/spelling.h"
 
 /* ---- Kinds of answers ---- */

@@ -5,8 +5,8 @@
 
 #include "cli/init/first.h"
 #include "models/design/protection.h"
-#include "scenarios/edit/parts.h"
-#include "scenarios/reader/save.h"
+#include "scenarios/src/edit/parts.h"
+#include "scenarios/src/reader/save.h"
 #include "sim/base/json_writer.h"
 
 /* A version of SQL Server that runs on the version of Windows Server. */

@@ -6,8 +6,8 @@
 #include "cli/system/os.h"
 #include "reports/document/own_words.h"
 #include "reports/formats/word/word.h"
-#include "scenarios/reader/cover.h"
-#include "scenarios/reader/file.h"
+#include "scenarios/src/reader/cover.h"
+#include "scenarios/src/reader/file.h"
 #include "sim/base/caseless.h"
 
 /* ".html, .md, …" */

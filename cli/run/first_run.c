@@ -9,7 +9,7 @@
 #include "cli/run/faults.h"
 #include "cli/system/pool.h"
 #include "models/actions/hazards.h"
-#include "scenarios/reader/scenario.h"
+#include "scenarios/src/reader/scenario.h"
 #include "study/repeat.h"
 
 static bool run_options(const struct cs_args *args, struct cs_run_options *options)

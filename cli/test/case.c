@@ -11,8 +11,8 @@
 #include "models/run.h"
 #include "reports/document/document.h"
 #include "reports/story/explain.h"
-#include "scenarios/reader/file.h"
-#include "scenarios/reader/json.h"
+#include "scenarios/src/reader/file.h"
+#include "scenarios/src/reader/json.h"
 #include "sim/kernel/kernel.h"
 
 enum { CAUSES = 8, LINE = 4096 };

@@ -8,8 +8,8 @@
 #include "cli/test/running.h"
 #include "models/placeholder.h"
 #include "reports/suite/golden.h"
-#include "scenarios/reader/file.h"
-#include "scenarios/reader/json.h"
+#include "scenarios/src/reader/file.h"
+#include "scenarios/src/reader/json.h"
 #include "sim/base/spelling.h"
 
 static const char *at_line(struct cs_arena *arena, const struct cs_lines *lines, size_t line)

@@ -4,8 +4,8 @@
 
 #include "cli/outputs.h"
 #include "cli/system/os.h"
-#include "scenarios/reader/file.h"
-#include "scenarios/reader/json.h"
+#include "scenarios/src/reader/file.h"
+#include "scenarios/src/reader/json.h"
 
 static bool is_stdout(const char *file)
 {

@@ -9,7 +9,7 @@
 #include "cli/patterns.h"
 #include "cli/system/os.h"
 #include "cli/test/planning.h"
-#include "scenarios/reader/file.h"
+#include "scenarios/src/reader/file.h"
 
 enum { DEPTH = 64 }; /* folders in folders */
 

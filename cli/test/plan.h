@@ -2,7 +2,7 @@
 #ifndef CS_PLAN_H
 #define CS_PLAN_H
 
-#include "scenarios/reader/diag.h"
+#include "scenarios/src/reader/diag.h"
 
 /* A test case: a scenario, and how to run it. */
 struct cs_planned {

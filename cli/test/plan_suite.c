@@ -10,9 +10,9 @@
 #include "cli/paths.h"
 #include "cli/system/os.h"
 #include "cli/test/planning.h"
-#include "scenarios/reader/file.h"
-#include "scenarios/reader/load.h"
-#include "scenarios/reader/suite.h"
+#include "scenarios/src/reader/file.h"
+#include "scenarios/src/reader/load.h"
+#include "scenarios/src/reader/suite.h"
 
 /* An error in a change, and the first test case that has it. */
 struct mistake {

@@ -3,7 +3,7 @@
 #define CS_PLANNING_H
 
 #include "cli/test/plan.h"
-#include "scenarios/reader/peek.h"
+#include "scenarios/src/reader/peek.h"
 
 /* A new case at the end of the plan, all zero. */
 struct cs_planned *cs_plan_new_case(struct cs_plan *plan);

@@ -8,8 +8,8 @@
 #include "cli/outputs.h"
 #include "cli/warnings.h"
 #include "cli/workers.h"
-#include "scenarios/check/check.h"
-#include "scenarios/reader/scenario.h"
+#include "scenarios/src/check/check.h"
+#include "scenarios/src/reader/scenario.h"
 
 /* The failures of a design that can't be built as it is say little about the real system. */
 static void warn_of_errors(struct cs_analysis *analysis)

@@ -1,6 +1,6 @@
 /* Management Server Failover. Its tests stop the services in order, begin only while the nodes are
  * synchronized, and never force a node or separate the two. M… are the facts of pair-facts.md. */
-#include "scenarios/check/peers.h"
+#include "scenarios/src/check/peers.h"
 #include "study/acceptance/planner.h"
 
 void cs_drills_find_pair(struct cs_planner *planner, enum cs_drill_kind kind)

@@ -2,7 +2,7 @@
 #ifndef CS_STUDY_ACCEPTANCE_PLAN_H
 #define CS_STUDY_ACCEPTANCE_PLAN_H
 
-#include "scenarios/reader/source.h"
+#include "scenarios/src/reader/source.h"
 #include "study/acceptance/result.h"
 #include "study/batch.h"
 

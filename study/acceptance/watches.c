@@ -1,7 +1,7 @@
 /* Lists what a tester can observe: states, services, and where the roles run. */
 #include <string.h>
 
-#include "scenarios/check/peers.h"
+#include "scenarios/src/check/peers.h"
 #include "sim/base/map.h"
 #include "study/acceptance/planner.h"
 

@@ -7,8 +7,8 @@
 
 #include "models/run.h"
 #include "oracle/verdict.h"
-#include "scenarios/check/check.h"
-#include "scenarios/reader/source.h"
+#include "scenarios/src/check/check.h"
+#include "scenarios/src/reader/source.h"
 #include "study/advice/result.h"
 #include "study/weak_points/weak_points.h"
 #include "study/years/years.h"

@@ -3,8 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "scenarios/check/peers.h"
-#include "scenarios/reader/override.h"
+#include "scenarios/src/check/peers.h"
+#include "scenarios/src/reader/override.h"
 #include "study/advice/advice.h"
 #include "study/advice/finders.h"
 

@@ -5,9 +5,9 @@
 #include "campaign/sizing.h"
 #include "reports/language/language.h"
 #include "reports/language/outcome/story.h"
-#include "scenarios/check/check.h"
-#include "scenarios/check/remedies.h"
-#include "scenarios/reader/source.h"
+#include "scenarios/src/check/check.h"
+#include "scenarios/src/check/remedies.h"
+#include "scenarios/src/reader/source.h"
 #include "study/advice/result.h"
 
 /* What is known about the downtime that is to be reduced. */

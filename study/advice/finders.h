@@ -4,7 +4,7 @@
 #ifndef CS_ADVICE_FINDERS_H
 #define CS_ADVICE_FINDERS_H
 
-#include "scenarios/edit/parts.h"
+#include "scenarios/src/edit/parts.h"
 #include "study/advice/candidates.h"
 
 typedef bool cs_record_finder(const struct cs_evidence *e, const struct cs_record *record,

@@ -9,7 +9,7 @@
 #include "outcome/importance.h"
 #include "outcome/infrastructure.h"
 #include "outcome/partial.h"
-#include "scenarios/check/peers.h"
+#include "scenarios/src/check/peers.h"
 #include "study/advice/finders.h"
 
 /* An action that was performed. */

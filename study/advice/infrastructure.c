@@ -2,7 +2,7 @@
  * Where a scenario lets the only array, switch, adapter or route fail, the first of the two fails
  * instead. */
 #include "models/actions/hazards.h"
-#include "scenarios/check/peers.h"
+#include "scenarios/src/check/peers.h"
 #include "study/advice/finders.h"
 
 static const struct cs_infrastructure *infrastructure_of(const struct cs_evidence *e)

@@ -1,7 +1,7 @@
 /* Candidates for Management Server Failover. */
 #include "campaign/split_brain.h"
 #include "models/sql/hosting.h"
-#include "scenarios/check/peers.h"
+#include "scenarios/src/check/peers.h"
 #include "study/advice/finders.h"
 
 static bool set_member(const struct cs_evidence *e, const char *member, const char *value,

@@ -4,8 +4,8 @@
 #include "campaign/measure.h"
 #include "models/actions/hazards.h"
 #include "models/design/protection.h"
-#include "scenarios/check/checking.h"
-#include "scenarios/check/recorders.h"
+#include "scenarios/src/check/checking.h"
+#include "scenarios/src/check/recorders.h"
 #include "study/advice/finders.h"
 
 /* ---- Who has a standby ---- */

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "scenarios/reader/design/costs.h"
+#include "scenarios/src/reader/design/costs.h"
 #include "study/advice/prices.h"
 
 static int by_use(const void *a, const void *b)

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "reports/language/shell.h"
-#include "scenarios/reader/override.h"
+#include "scenarios/src/reader/override.h"
 #include "study/advice/prices.h"
 #include "vocabulary/software.h"
 
@@ -26,7 +26,7 @@ struct cs_candidate cs_candidate_of(enum cs_remedy_id remedy)
 {
     static const enum cs_fixed_text texts[CS_REMEDIES][2] = {
 #define REMEDY(name, ...) {CS_T_ADVICE_##name, CS_T_ADVICE_##name##_BUT},
-#include "scenarios/check/remedies.def"
+#include "scenarios/src/check/remedies.def"
     };
     return (struct cs_candidate){.remedy = remedy,
                                  .id = cs_remedies[remedy].id,

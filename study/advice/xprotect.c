@@ -2,8 +2,8 @@
 #include <string.h>
 
 #include "models/declare.h"
-#include "scenarios/check/peers.h"
-#include "scenarios/check/recorders.h"
+#include "scenarios/src/check/peers.h"
+#include "scenarios/src/check/recorders.h"
 #include "study/advice/finders.h"
 
 /* ---- Addresses ---- */

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "reports/language/folders.h"
-#include "scenarios/reader/save.h"
+#include "scenarios/src/reader/save.h"
 #include "study/advice/finders.h"
 #include "study/advice/trials.h"
 #include "study/architectures/sketch.h"

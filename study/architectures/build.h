@@ -4,7 +4,7 @@
 #define CS_STUDY_ARCHITECTURES_BUILD_H
 
 #include "models/actions/hazards.h"
-#include "scenarios/edit/tree.h"
+#include "scenarios/src/edit/tree.h"
 #include "study/architectures/result.h"
 
 extern const struct cs_way_type cs_way_types[CS_WAYS];

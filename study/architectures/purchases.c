@@ -2,7 +2,7 @@
 #include "study/architectures/purchases.h"
 
 #include "models/sql/hosting.h"
-#include "scenarios/reader/design/costs.h"
+#include "scenarios/src/reader/design/costs.h"
 #include "study/advice/finders.h"
 #include "study/advice/prices.h"
 #include "study/advice/trials.h"

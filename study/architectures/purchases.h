@@ -3,7 +3,7 @@
 #ifndef CS_STUDY_ARCHITECTURES_PURCHASES_H
 #define CS_STUDY_ARCHITECTURES_PURCHASES_H
 
-#include "scenarios/check/remedies.h"
+#include "scenarios/src/check/remedies.h"
 #include "study/advice/candidates.h"
 #include "study/architectures/build.h"
 #include "study/assess/upgrades.h"

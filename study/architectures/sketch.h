@@ -1,9 +1,9 @@
 /* study/architectures/sketch.h: a design while it is converted. For the files behind build.h alone.
- * They decide what goes and what stays; the edits of scenarios/edit/ add the new parts. */
+ * They decide what goes and what stays; the edits of scenarios/src/edit/ add the new parts. */
 #ifndef CS_STUDY_ARCHITECTURES_SKETCH_H
 #define CS_STUDY_ARCHITECTURES_SKETCH_H
 
-#include "scenarios/edit/parts.h"
+#include "scenarios/src/edit/parts.h"
 #include "study/architectures/build.h"
 
 struct cs_sketch {

@@ -2,7 +2,7 @@
  */
 #include <string.h>
 
-#include "scenarios/check/check.h"
+#include "scenarios/src/check/check.h"
 #include "study/advice/finders.h"
 #include "study/advice/trials.h"
 #include "study/assess/search.h"

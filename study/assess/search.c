@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <math.h>
 
-#include "scenarios/check/check.h"
+#include "scenarios/src/check/check.h"
 #include "study/advice/finders.h"
 #include "study/assess/choice.h"
 #include "study/assess/progress.h"

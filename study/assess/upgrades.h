@@ -2,7 +2,7 @@
 #ifndef CS_STUDY_UPGRADES_H
 #define CS_STUDY_UPGRADES_H
 
-#include "scenarios/reader/source.h"
+#include "scenarios/src/reader/source.h"
 #include "study/assess/result.h"
 
 enum { CS_UPGRADES_MAX = 64 };

@@ -2,8 +2,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "scenarios/reader/design/costs.h"
-#include "scenarios/reader/override.h"
+#include "scenarios/src/reader/design/costs.h"
+#include "scenarios/src/reader/override.h"
 #include "sim/base/spelling.h"
 #include "study/advice/prices.h"
 #include "study/architectures/purchases.h"

@@ -6,7 +6,7 @@
 #ifndef CS_STUDY_EVALUATION_EVALUATION_H
 #define CS_STUDY_EVALUATION_EVALUATION_H
 
-#include "scenarios/reader/source.h"
+#include "scenarios/src/reader/source.h"
 #include "study/evaluation/causes.h"
 #include "study/evaluation/standings.h"
 #include "study/years/years.h"

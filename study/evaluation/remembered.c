@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "scenarios/reader/save.h"
+#include "scenarios/src/reader/save.h"
 #include "sim/base/random.h"
 
 /* ---- Keys ---- */

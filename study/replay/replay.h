@@ -4,7 +4,7 @@
 #ifndef CS_STUDY_REPLAY_H
 #define CS_STUDY_REPLAY_H
 
-#include "scenarios/reader/source.h"
+#include "scenarios/src/reader/source.h"
 #include "study/batch.h"
 #include "study/replay/result.h"
 

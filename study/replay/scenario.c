@@ -1,6 +1,6 @@
 /* study/replay/scenario.c: writes one reading of an incident as a scenario. The replay runs that
  * very text, so a saved one gives the same runs. */
-#include "scenarios/reader/save.h"
+#include "scenarios/src/reader/save.h"
 #include "sim/base/json_writer.h"
 #include "study/replay/staging.h"
 

@@ -3,7 +3,7 @@
 #ifndef CS_STUDY_WEAK_POINTS_REMEDIED_H
 #define CS_STUDY_WEAK_POINTS_REMEDIED_H
 
-#include "scenarios/reader/source.h"
+#include "scenarios/src/reader/source.h"
 #include "study/advice/result.h"
 #include "study/weak_points/weak_points.h"
 

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "scenarios/reader/json.h"
+#include "scenarios/src/reader/json.h"
 #include "study/advice/prices.h"
 
 enum { REMEDIES_MOST = 256 };

@@ -2,7 +2,7 @@
 #ifndef CS_YEARS_PRICE_H
 #define CS_YEARS_PRICE_H
 
-#include "scenarios/reader/source.h"
+#include "scenarios/src/reader/source.h"
 #include "study/assess/result.h"
 
 /* The price, from the "Costs" of the scenario's design, of `count` changes to it ("PATH=VALUE").

@@ -3,7 +3,7 @@
 #ifndef CS_STUDY_RARE_MISSES_H
 #define CS_STUDY_RARE_MISSES_H
 
-#include "scenarios/reader/source.h"
+#include "scenarios/src/reader/source.h"
 #include "study/years/years.h"
 
 /* Simulates the single failures for each outage limit that the campaign rarely exceeds. In

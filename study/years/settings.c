@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "scenarios/reader/json.h"
+#include "scenarios/src/reader/json.h"
 
 struct search {
     struct cs_arena *arena;

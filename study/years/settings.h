@@ -3,7 +3,7 @@
 #define CS_YEARS_SETTINGS_H
 
 #include "campaign/sizing.h"
-#include "scenarios/reader/source.h"
+#include "scenarios/src/reader/source.h"
 
 /* Parts that only one has come first. Leaves out what has no effect on the downtime, and the nodes
  * and failures, which the results have. Both sources must load. The texts are the arena's. */

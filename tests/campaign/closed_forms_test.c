@@ -9,7 +9,7 @@
 
 #include "campaign/contest.h"
 #include "campaign/estimate.h"
-#include "scenarios/reader/load.h"
+#include "scenarios/src/reader/load.h"
 #include "sim/kernel/kernel.h"
 #include "sim/kernel/machine.h"
 #include "tests/campaign/support.h"

@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "scenarios/reader/load.h"
+#include "scenarios/src/reader/load.h"
 #include "tests/campaign/support.h"
 
 enum { QUICK = 30, FULL = 1000, REPLICATIONS = 20, SERVICES_MOST = 32 };

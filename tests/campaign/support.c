@@ -3,7 +3,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "scenarios/reader/load.h"
+#include "scenarios/src/reader/load.h"
 
 const struct cs_scenario *cs_test_years(struct cs_arena *arena, const char *name, const char *only,
                                         int years)

@@ -10,7 +10,7 @@
 #include "models/run.h"
 #include "models/world.h"
 #include "reports/story/story.h"
-#include "scenarios/reader/load.h"
+#include "scenarios/src/reader/load.h"
 #include "tests/cli/support.h"
 #include "tests/cli/templates.h"
 

@@ -7,7 +7,7 @@
 
 #include "models/actions/hazards.h"
 #include "models/run.h"
-#include "scenarios/reader/load.h"
+#include "scenarios/src/reader/load.h"
 #include "study/faults/faults.h"
 #include "tests/cli/support.h"
 

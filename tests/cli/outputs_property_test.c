@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 #include "cli/cli.h"
-#include "scenarios/reader/file.h"
+#include "scenarios/src/reader/file.h"
 #include "tests/cli/test/suite_support.h"
 
 extern char **environ;

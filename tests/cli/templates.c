@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "scenarios/reader/load.h"
+#include "scenarios/src/reader/load.h"
 #include "tests/cli/support.h"
 
 const char *const template_names[TEMPLATES] = {"generic", "sql", "xprotect", "guide",

@@ -9,7 +9,7 @@
 #include "cli/system/os.h"
 #include "cli/system/pool.h"
 #include "models/run.h"
-#include "scenarios/reader/file.h"
+#include "scenarios/src/reader/file.h"
 #include "tests/fuzz/files.h"
 #include "tests/fuzz/fuzz.h"
 

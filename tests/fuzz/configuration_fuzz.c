@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "import/design/design.h"
-#include "scenarios/reader/load.h"
+#include "scenarios/src/reader/load.h"
 #include "tests/fuzz/fuzz.h"
 
 static void check_design(struct cs_arena *arena, const struct cs_imported_design *design)

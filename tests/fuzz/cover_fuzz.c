@@ -2,7 +2,7 @@
  * himself does no harm in a report. */
 #include <string.h>
 
-#include "scenarios/reader/cover.h"
+#include "scenarios/src/reader/cover.h"
 #include "tests/fuzz/fuzz.h"
 
 /* A run in which nothing happens, for the cover to be of. */

@@ -10,7 +10,7 @@
 #include "import/trace/trace.h"
 #include "oracle/oracle.h"
 #include "reports/incident/report.h"
-#include "scenarios/reader/json_scan.h"
+#include "scenarios/src/reader/json_scan.h"
 #include "tests/import/files.h"
 
 enum { MOST_FILES = 4, MOST_INCIDENTS = 3, FILE_SEPARATOR = 0x1C };

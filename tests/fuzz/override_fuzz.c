@@ -2,7 +2,7 @@
  * can be shown; and what loads says the same of itself a second time. */
 #include <string.h>
 
-#include "scenarios/reader/load.h"
+#include "scenarios/src/reader/load.h"
 #include "tests/fuzz/files.h"
 #include "tests/fuzz/fuzz.h"
 

@@ -2,8 +2,8 @@
  * line: either it loads, or there is a message. Nothing is run, so that this is fast. */
 #include <string.h>
 
-#include "scenarios/check/check.h"
-#include "scenarios/reader/cover.h"
+#include "scenarios/src/check/check.h"
+#include "scenarios/src/reader/cover.h"
 #include "tests/fuzz/fuzz.h"
 
 struct file {

@@ -2,7 +2,7 @@
  * What loads is run for a while, judged and told; and its eager run, if that is short, is the same
  * as the lazy one. */
 #include "models/run.h"
-#include "scenarios/reader/load.h"
+#include "scenarios/src/reader/load.h"
 #include "tests/fuzz/fuzz.h"
 
 enum { LAZY_EVENTS = 3000, EAGER_EVENTS = 6000 };

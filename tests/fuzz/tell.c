@@ -6,7 +6,7 @@
 #include "reports/formats/terminal.h"
 #include "reports/formats/word/word.h"
 #include "reports/story/explain.h"
-#include "scenarios/reader/json_scan.h"
+#include "scenarios/src/reader/json_scan.h"
 #include "tests/fuzz/fuzz.h"
 
 void cs_fuzz_shown(const char *bytes, size_t length)

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "models/run.h"
-#include "scenarios/reader/load.h"
+#include "scenarios/src/reader/load.h"
 
 static char *quoted(struct cs_arena *arena, const char *text)
 {

@@ -8,7 +8,7 @@
 #include "models/actions/strikes.h"
 #include "models/world.h"
 #include "models/xprotect/clients.h"
-#include "scenarios/reader/load.h"
+#include "scenarios/src/reader/load.h"
 #include "tests/models/support.h"
 #include "tests/size.h"
 

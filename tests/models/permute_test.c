@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "oracle/oracle.h"
-#include "scenarios/reader/load.h"
+#include "scenarios/src/reader/load.h"
 #include "tests/models/support.h"
 #include "tests/size.h"
 

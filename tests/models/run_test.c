@@ -7,7 +7,7 @@
 #include "models/sql/database.h"
 #include "models/world.h"
 #include "oracle/observed/cluster.h"
-#include "scenarios/reader/load.h"
+#include "scenarios/src/reader/load.h"
 #include "sim/kernel/machine.h"
 #include "tests/models/support.h"
 #include "tests/size.h"

@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "models/world.h"
-#include "scenarios/reader/load.h"
-#include "scenarios/random/generate.h"
+#include "scenarios/src/reader/load.h"
+#include "scenarios/src/random/generate.h"
 
 const struct cs_scenario *cs_test_scenario(struct cs_arena *arena, const char *text)
 {

@@ -30,7 +30,7 @@ const char *cs_test_at(const struct cs_trace *trace, const char *subject, cs_tim
 /* The paths of the library's scenarios, without those of availability/. Free with globfree. */
 void cs_test_library(glob_t *files);
 
-/* The random scenario number `seed` (scenarios/random). */
+/* The random scenario number `seed` (scenarios/src/random). */
 const struct cs_scenario *cs_test_random(struct cs_arena *arena, uint64_t seed);
 
 #endif

@@ -34,8 +34,8 @@
 
 #include "models/run.h"
 #include "oracle/oracle.h"
-#include "scenarios/reader/load.h"
-#include "scenarios/random/generate.h"
+#include "scenarios/src/reader/load.h"
+#include "scenarios/src/random/generate.h"
 #include "sim/trace/trace.h"
 #include "tests/mutation/criterion/criterion.h"
 #include "tests/mutation/switch.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "models/run.h"
-#include "scenarios/reader/load.h"
+#include "scenarios/src/reader/load.h"
 #include "tests/oracle/doctor.h"
 
 enum { NAMES_MOST = 1000 };

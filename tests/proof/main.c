@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "scenarios/random/generate.h"
+#include "scenarios/src/random/generate.h"
 #include "tests/proof/matrix.h"
 
 /* Prints a page; the exit status. */

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "models/run.h"
-#include "scenarios/random/generate.h"
-#include "scenarios/reader/load.h"
+#include "scenarios/src/random/generate.h"
+#include "scenarios/src/reader/load.h"
 #include "tests/proof/library.h"
 #include "tests/proof/matrix.h"
 
@@ -125,7 +125,8 @@ static void head(struct cs_text *out, size_t scenarios)
         out,
         "# Use of the state transitions\n\nFor each transition: the number of scenarios that use "
         "it, of the %zu in the "
-        "library, and the share of the random scenarios 1 to %d (`scenarios/random`). If only one "
+        "library, and the share of the random scenarios 1 to %d (`scenarios/src/random`). If only "
+        "one "
         "scenario uses a transition, it is named. Of %zu transitions, the library uses %u, and "
         "library and random scenarios together use %u. For each of the others, a note names the "
         "test that uses it, or the reason why it exists.\n",

@@ -1,7 +1,7 @@
 /* What the review says about fault domains, hosts and pools, and when it is quiet. */
 #include <criterion/criterion.h>
 
-#include "scenarios/check/check.h"
+#include "scenarios/src/check/check.h"
 
 enum { SETS = 5 };
 

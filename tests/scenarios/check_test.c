@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "scenarios/check/check.h"
+#include "scenarios/src/check/check.h"
 
 enum { SETS = 4 };
 

@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "scenarios/reader/json_scan.h"
-#include "scenarios/reader/scenario.h"
-#include "scenarios/reader/schema.h"
+#include "scenarios/src/reader/json_scan.h"
+#include "scenarios/src/reader/scenario.h"
+#include "scenarios/src/reader/schema.h"
 #include "tests/scenarios/support.h"
 
 enum { MEGABYTE = 1000 * 1000 };

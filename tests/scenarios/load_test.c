@@ -2,8 +2,8 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "scenarios/reader/expression.h"
-#include "scenarios/reader/settings.h"
+#include "scenarios/src/reader/expression.h"
+#include "scenarios/src/reader/settings.h"
 #include "tests/scenarios/support.h"
 
 static const struct cs_design *design_of(struct cs_arena *arena, const char *text,

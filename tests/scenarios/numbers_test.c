@@ -2,8 +2,8 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "scenarios/reader/schema.h"
-#include "scenarios/reader/source.h"
+#include "scenarios/src/reader/schema.h"
+#include "scenarios/src/reader/source.h"
 #include "sim/base/ansi.h"
 #include "tests/scenarios/schema_check.h"
 #include "tests/scenarios/support.h"

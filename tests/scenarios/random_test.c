@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "models/run.h"
-#include "scenarios/random/generate.h"
-#include "scenarios/random/shrink.h"
-#include "scenarios/reader/load.h"
+#include "scenarios/src/random/generate.h"
+#include "scenarios/src/random/shrink.h"
+#include "scenarios/src/reader/load.h"
 #include "sim/trace/trace.h"
 
 static const struct cs_scenario *load(struct cs_arena *arena, const char *text, size_t length)

@@ -1,5 +1,5 @@
 /* A saved design is the one that was loaded, with its changes and nothing else. */
-#include "scenarios/reader/save.h"
+#include "scenarios/src/reader/save.h"
 
 #include <criterion/criterion.h>
 #include <glob.h>

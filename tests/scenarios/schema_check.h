@@ -2,7 +2,7 @@
 #ifndef CS_TESTS_SCHEMA_CHECK_H
 #define CS_TESTS_SCHEMA_CHECK_H
 
-#include "scenarios/reader/json.h"
+#include "scenarios/src/reader/json.h"
 
 /* Whether `schema`, a part of the document `root`, accepts the value. Knows the keywords that the
  * schemas of the program have; the test fails at others. */

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "models/sql/hosting.h"
-#include "scenarios/reader/dates.h"
-#include "scenarios/reader/schema.h"
+#include "scenarios/src/reader/dates.h"
+#include "scenarios/src/reader/schema.h"
 #include "tests/scenarios/support.h"
 
 static const struct cs_scenario *scenario_of(struct cs_arena *arena, const char *text)

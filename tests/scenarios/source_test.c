@@ -1,12 +1,12 @@
-/* Tests of scenarios/reader/source.h. */
+/* Tests of scenarios/src/reader/source.h. */
 #include <criterion/criterion.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "scenarios/check/check.h"
-#include "scenarios/reader/source.h"
+#include "scenarios/src/check/check.h"
+#include "scenarios/src/reader/source.h"
 
 static struct cs_arena *arena;
 static char folder[] = "/tmp/clustersim-source-XXXXXX";

@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "models/declare.h"
-#include "scenarios/reader/dates.h"
-#include "scenarios/reader/schema.h"
-#include "scenarios/reader/settings.h"
+#include "scenarios/src/reader/dates.h"
+#include "scenarios/src/reader/schema.h"
+#include "scenarios/src/reader/settings.h"
 #include "sim/base/random.h"
 #include "tests/scenarios/schema_check.h"
 #include "tests/scenarios/support.h"

@@ -2,7 +2,7 @@
 #ifndef CS_TESTS_SCENARIOS_SUPPORT_H
 #define CS_TESTS_SCENARIOS_SUPPORT_H
 
-#include "scenarios/reader/load.h"
+#include "scenarios/src/reader/load.h"
 
 /* A small design and a scenario that holds it, both without a mistake. */
 extern const char cs_design_text[];

@@ -1,11 +1,11 @@
 /* tests/scenarios/unquoted_test.c: values of --set whose inner quotes a shell has removed. */
-#include "scenarios/reader/unquoted.h"
+#include "scenarios/src/reader/unquoted.h"
 
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "scenarios/reader/override.h"
-#include "scenarios/reader/schema.h"
+#include "scenarios/src/reader/override.h"
+#include "scenarios/src/reader/schema.h"
 #include "tests/scenarios/support.h"
 
 static void expect_value(const char *path, const char *text, const char *expected)

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "models/run.h"
-#include "scenarios/check/check.h"
+#include "scenarios/src/check/check.h"
 #include "study/architectures/build.h"
 
 static struct cs_arena *arena;

@@ -4,7 +4,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "scenarios/reader/design/targets.h"
+#include "scenarios/src/reader/design/targets.h"
 #include "study/assess/choice.h"
 #include "study/evaluation/failures/table.h"
 #include "study/years/replications.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "models/actions/hazards.h"
-#include "scenarios/reader/load.h"
+#include "scenarios/src/reader/load.h"
 #include "study/faults/catalogue.h"
 #include "study/faults/counterparts.h"
 #include "study/what_if.h"

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "oracle/oracle.h"
-#include "scenarios/reader/load.h"
+#include "scenarios/src/reader/load.h"
 #include "sim/base/random.h"
 #include "study/evaluation/failures/phases.h"
 #include "study/faults/catalogue.h"

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "oracle/oracle.h"
-#include "scenarios/random/generate.h"
-#include "scenarios/reader/load.h"
+#include "scenarios/src/random/generate.h"
+#include "scenarios/src/reader/load.h"
 #include "study/replications.h"
 
 enum { SCENARIOS = 60, REPLICATIONS = 3, LINE = 4096 };

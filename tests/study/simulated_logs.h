@@ -4,7 +4,7 @@
 #define CS_TESTS_STUDY_SIMULATED_LOGS_H
 
 #include "import/evidence.h"
-#include "scenarios/reader/source.h"
+#include "scenarios/src/reader/source.h"
 #include "sim/trace/trace.h"
 
 enum { MOST_SIMULATED_NODES = 4, MOST_TRUE_OUTAGES = 64 };

@@ -2,7 +2,7 @@
 #include <criterion/criterion.h>
 
 #include "oracle/oracle.h"
-#include "scenarios/reader/scenario.h"
+#include "scenarios/src/reader/scenario.h"
 #include "study/faults/catalogue.h"
 #include "study/simulator.h"
 #include "tests/study/support.h"

@@ -3,7 +3,7 @@
 
 #include <criterion/criterion.h>
 
-#include "scenarios/reader/load.h"
+#include "scenarios/src/reader/load.h"
 
 const struct cs_scenario *cs_test_calm(struct cs_arena *arena, const char *path,
                                        const char *const *changes)

@@ -4,7 +4,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "scenarios/check/check.h"
+#include "scenarios/src/check/check.h"
 
 #define GUIDE "xprotect"
 

@@ -10,7 +10,7 @@
 #include <string.h>
 #include <uv.h>
 
-#include "scenarios/reader/file.h"
+#include "scenarios/src/reader/file.h"
 
 enum { FILE_MOST = 65536 };
 

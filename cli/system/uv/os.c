@@ -10,7 +10,7 @@
 #endif
 
 #include "cli/system/uv/guard.h"
-#include "scenarios/reader/file.h"
+#include "scenarios/src/reader/file.h"
 
 enum { CHUNK = 65536, STACK = 1 << 18 };
 

@@ -5,7 +5,7 @@
 #include "cli/system/os.h"
 #include "cli/system/uv/guard.h"
 #include "cli/system/windows/files.h"
-#include "scenarios/reader/file.h"
+#include "scenarios/src/reader/file.h"
 
 enum {
     NEW_MODE = 0666,

@@ -11,7 +11,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "scenarios/reader/file.h"
+#include "scenarios/src/reader/file.h"
 
 enum { CHUNK = 65536, MODE = 0666, WIDTH = 80 };
 

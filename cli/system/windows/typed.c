@@ -4,7 +4,7 @@
 #include <windows.h>
 
 #include "cli/system/os.h"
-#include "scenarios/reader/file.h"
+#include "scenarios/src/reader/file.h"
 
 /* Whether the first program of that name in the PATH is the one at `path`. */
 static bool is_in_path(const char *name, const char *path)

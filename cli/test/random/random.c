@@ -10,8 +10,8 @@
 #include "cli/system/pool.h"
 #include "cli/test/random/suite.h"
 #include "models/run.h"
-#include "scenarios/random/generate.h"
-#include "scenarios/random/shrink.h"
+#include "scenarios/src/random/generate.h"
+#include "scenarios/src/random/shrink.h"
 
 enum { TRIES = 4000 }; /* to shrink one scenario */
 

@@ -6,7 +6,7 @@
 #include "cli/paths.h"
 #include "cli/test/random/random.h"
 #include "models/run.h"
-#include "scenarios/random/generate.h"
+#include "scenarios/src/random/generate.h"
 #include "sim/base/json_writer.h"
 
 enum { NAMED = 20 }; /* transitions that are listed; the others are counted */

@@ -7,7 +7,7 @@
 #include "cli/test/random/probes.h"
 #include "models/run.h"
 #include "oracle/oracle.h"
-#include "scenarios/reader/load.h"
+#include "scenarios/src/reader/load.h"
 
 enum { EAGER_EVENTS = 2000000, LAZY_EVENTS = 150000, LINE = 4096 };
 #define MEMORY ((size_t)1 << 30) /* of one trial */
@@ -105,7 +105,7 @@ static bool wanted(const struct work *work, bool eager, bool permuted)
 
 /* ---- Judging ---- */
 
-/* The expectations after recovery (scenarios/random/healing.c) fail for different reasons. */
+/* The expectations after recovery (scenarios/src/random/healing.c) fail for different reasons. */
 static const char *kind_of_expectation(const char *id)
 {
     return strncmp(id, "online-", 7) == 0    ? CS_FAILURE_ROLE

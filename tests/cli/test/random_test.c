@@ -9,7 +9,7 @@
 #include "cli/test/random/trial.h"
 #include "models/run.h"
 #include "oracle/oracle.h"
-#include "scenarios/random/generate.h"
+#include "scenarios/src/random/generate.h"
 #include "tests/cli/support.h"
 
 /* The first seed that shows something that only --strict calls a failure, and what. */

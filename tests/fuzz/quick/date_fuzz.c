@@ -2,7 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "scenarios/reader/dates.h"
+#include "scenarios/src/reader/dates.h"
 #include "sim/base/spelling.h"
 #include "tests/fuzz/fuzz.h"
 

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "scenarios/reader/settings.h"
+#include "scenarios/src/reader/settings.h"
 #include "tests/fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

@@ -2,7 +2,7 @@
  */
 
 #include "models/design/design.h"
-#include "scenarios/reader/expression.h"
+#include "scenarios/src/reader/expression.h"
 #include "tests/fuzz/fuzz.h"
 
 static int find(void *context, const char *name)

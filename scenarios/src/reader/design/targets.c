@@ -1,0 +1,572 @@
+/* What the owner of a cluster asks for: "Targets" of a design, "targets" of a scenario. */
+#include "scenarios/src/reader/design/targets.h"
+
+#include <string.h>
+
+#include "models/design/protection.h"
+#include "scenarios/src/reader/numbers.h"
+#include "scenarios/src/reader/scenario.h"
+#include "sim/base/spelling.h"
+
+void cs_client_names_init(struct cs_name_index *names, struct cs_arena *arena,
+                          const struct cs_design *design)
+{
+    size_t most = (size_t)design->n_components * CS_CLIENT_TYPES;
+    const char **list = CS_NEW_ARRAY(arena, const char *, most + 1);
+    int n = 0;
+    for (int type = 0; type < CS_CLIENT_TYPES; type++) {
+        const struct cs_client_type *client = &cs_client_types[type];
+        int first = n;
+        if ((type == CS_CLIENT_EXTERNAL_LOG_IN &&
+             design->xprotect.external_entered_on == CS_NONE) ||
+            (type == CS_CLIENT_VIDEO && design->unknown[CS_UNKNOWN_RECORDING_SERVERS])) {
+            continue;
+        }
+        for (int i = 0; i < design->n_components; i++) {
+            if (design->components[i].type == client->seen_by) {
+                list[n++] = cs_arena_printf(arena, "%s, %s", client->name,
+                                            design->components[i].name);
+            }
+        }
+        if (n == first + 1) {
+            list[first] = client->name;
+        }
+    }
+    cs_name_index_init(names, arena, "client", list, n);
+}
+
+/* A name without its punctuation and capital letters: "Log-in" is "Log in". The arena's. */
+static const char *folded(struct cs_arena *arena, const char *name, size_t length)
+{
+    char *text = cs_arena_text(arena, name, length);
+    size_t n = 0;
+    for (size_t i = 0; i < length; i++) {
+        char c = text[i];
+        bool capital = c >= 'A' && c <= 'Z';
+        bool kept = capital || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') ||
+                    (unsigned char)c >= 0x80;
+        if (kept) {
+            text[n++] = capital ? (char)(c - 'A' + 'a') : c;
+        }
+    }
+    text[n] = '\0';
+    return text;
+}
+
+struct reading {
+    struct cs_reader *reader;
+    const struct cs_design *design;
+    struct cs_service_target *list;
+    int count;
+    struct cs_name_index clients, groups, databases;
+};
+
+static bool is_same_folded(struct reading *reading, const char *key, const char *name,
+                           size_t length)
+{
+    struct cs_arena *arena = reading->reader->arena;
+    return strcmp(folded(arena, key, strlen(key)), folded(arena, name, length)) == 0;
+}
+
+/* "REC1" of "Recording, Recording Server REC1"; NULL: it is no such name. */
+static const char *recorder_of(const char *name)
+{
+    static const char service[] = "Recording, ", type[] = "Recording Server ";
+    if (strncmp(name, service, strlen(service)) != 0) {
+        return NULL;
+    }
+    name += strlen(service);
+    return strncmp(name, type, strlen(type)) == 0 ? name + strlen(type) : name;
+}
+
+/* As results name a service: "Recording on REC1". */
+static const char *shown_name(struct reading *reading, const char *name)
+{
+    const char *recorder = recorder_of(name);
+    return recorder == NULL ? name
+                            : cs_arena_printf(reading->reader->arena, "Recording on %s", recorder);
+}
+
+static bool names_computer(struct reading *reading, const char *key, const char *name)
+{
+    struct cs_arena *arena = reading->reader->arena;
+    if (!cs_caseless_begins(key, "Recording on ")) {
+        return false;
+    }
+    const struct cs_component *it = cs_recorder_of_service(
+        reading->design, cs_arena_printf(arena, "client/%s", name));
+    return it != NULL && it->computer != CS_NONE &&
+           cs_same_name(key + strlen("Recording on "),
+                        reading->design->computers[it->computer].name);
+}
+
+/* Also as results name it, by the server or by its computer. */
+static bool is_named(struct reading *reading, const char *key, const char *name)
+{
+    const char *recorder = recorder_of(name);
+    const char *shown = shown_name(reading, name);
+    return is_same_folded(reading, key, name, strlen(name)) ||
+           is_same_folded(reading, key, shown, strlen(shown)) ||
+           (recorder != NULL && names_computer(reading, key, name));
+}
+
+/* Whether `key` names it: whole, or as "Recording" names "Recording, Recording Server REC1". */
+static bool is_meant(struct reading *reading, const char *key, const char *name)
+{
+    return is_named(reading, key, name) || is_same_folded(reading, key, name, strcspn(name, ","));
+}
+
+/* Returns whether that discards another value. */
+static bool replace(cs_time *own, cs_time target)
+{
+    const cs_time before = *own;
+    *own = target > 0 ? target : before;
+    return before > 0 && before != *own;
+}
+
+/* Later targets for the same subject replace earlier ones, each member apart: those of a scenario
+ * stand after those of its design. */
+static void set_target(struct reading *reading, const cJSON *item, const char *type,
+                       const char *name, const struct cs_service_target *target)
+{
+    const char *subject = cs_arena_printf(reading->reader->arena, "%s/%s", type, name);
+    int place = 0;
+    while (place < reading->count && strcmp(reading->list[place].subject, subject) != 0) {
+        place++;
+    }
+    reading->count += place == reading->count;
+    struct cs_service_target *own = &reading->list[place];
+    if (own->subject == NULL) {
+        own->subject = subject;
+        cs_target_find_data(reading->reader->arena, reading->design, own);
+    }
+    if (target->data_loss > 0 && own->n_databases == 0 && own->unstored == NULL) {
+        cs_error_at_key(reading->reader, cs_json_member(item, "DataLoss"),
+                        "%s stores no data. Remove \"DataLoss\", or set it for a service that "
+                        "stores data, such as \"Recording\" or \"Configuration\".",
+                        cs_quoted(reading->reader, name));
+    }
+    own->loss_after = target->data_loss > 0 ? target->loss_after : own->loss_after;
+    own->loss_after_wire = own->loss_after == 0
+                               ? NULL
+                               : cs_failure_types_wire(reading->reader->arena, own->loss_after);
+    const bool is_for_one = strcmp(type, "client") == 0 && strchr(name, ',') != NULL &&
+                            is_named(reading, item->string, name);
+    own->is_singled_out |= is_for_one;
+    bool discards = replace(&own->longest_outage, target->longest_outage);
+    discards |= replace(&own->availability, target->availability);
+    discards |= replace(&own->data_loss, target->data_loss);
+    for (int i = 0; i < CS_AFTER_TYPES; i++) {
+        discards |= replace(&own->after[i], target->after[i]);
+        if (i == CS_AFTER_OTHER ? target->longest_outage > 0 || target->data_loss > 0
+                                : target->after[i] > 0) {
+            struct cs_place given = cs_json_place(reading->reader->json, item);
+            own->given[i].file = given.file == NULL ? NULL : cs_keep(reading->reader, given.file);
+            own->given[i].line = given.line;
+        }
+    }
+    if (discards && own->is_singled_out && !is_for_one) {
+        cs_warn(reading->reader, item,
+                "This replaces the target for %s. To keep that one, give it after %s.",
+                cs_quoted(reading->reader, shown_name(reading, name)),
+                cs_quoted(reading->reader, item->string));
+    }
+}
+
+static const char *nearest_service(struct reading *reading, const char *key)
+{
+    size_t count = (size_t)(reading->clients.count + reading->groups.count +
+                            reading->databases.count);
+    const char **names = CS_NEW_ARRAY(reading->reader->arena, const char *, count + 1);
+    size_t n = 0;
+    for (int i = 0; i < reading->clients.count; i++) {
+        const char *name = reading->clients.names[i], *recorder = recorder_of(name);
+        names[n++] = shown_name(reading, name);
+        const char *component = strchr(name, ',');
+        if (recorder != NULL && (is_same_folded(reading, key, recorder, strlen(recorder)) ||
+                                 is_same_folded(reading, key, component, strlen(component)))) {
+            return cs_meant(reading->reader, names[n - 1]);
+        }
+    }
+    for (int i = 0; !reading->groups.is_hidden && i < reading->groups.count; i++) {
+        names[n++] = reading->groups.names[i];
+    }
+    for (int i = 0; i < reading->databases.count; i++) {
+        names[n++] = reading->databases.names[i];
+    }
+    const char **plain = CS_NEW_ARRAY(reading->reader->arena, const char *, count + 1);
+    for (size_t i = 0; i < n; i++) {
+        plain[i] = folded(reading->reader->arena, names[i], strlen(names[i]));
+    }
+    const char *found = cs_nearest(folded(reading->reader->arena, key, strlen(key)), plain, n);
+    const char *nearest = NULL;
+    for (size_t i = 0; i < n; i++) {
+        nearest = plain[i] == found ? names[i] : nearest;
+    }
+    return nearest != NULL ? cs_meant(reading->reader, nearest)
+                           : cs_arena_printf(reading->reader->arena, " Defined: %s.",
+                                             cs_diag_list(reading->reader->arena, names, n));
+}
+
+/* By its name, or as "database App" where a role has that name, too; CS_NONE. */
+static int database_named(struct reading *reading, const char *key)
+{
+    const struct cs_name_index *all = &reading->databases;
+    int found = cs_name_index_find(all, key);
+    if (found == CS_NONE && cs_caseless_begins(key, "database ")) {
+        found = cs_name_index_find(all, key + strlen("database "));
+    }
+    for (int i = 0; found == CS_NONE && i < all->count; i++) {
+        found = is_named(reading, key, all->names[i]) ? i : CS_NONE;
+    }
+    return found;
+}
+
+static void warn_if_empty(struct reading *reading, const cJSON *item, const struct cs_group *role)
+{
+    if (role->n_resources == 0) {
+        cs_warn(reading->reader, item,
+                "The target for %s is not tested: %s. Name a service or a database.",
+                cs_quoted(reading->reader, role->name),
+                reading->groups.is_hidden ? "the design has no cluster"
+                                          : "the role has no resources");
+    }
+}
+
+static void apply(struct reading *reading, const cJSON *item,
+                  const struct cs_service_target *target)
+{
+    const char *key = item->string;
+    bool found = false;
+    for (int i = 0; i < reading->clients.count; i++) {
+        if (is_meant(reading, key, reading->clients.names[i])) {
+            set_target(reading, item, "client", reading->clients.names[i], target);
+            found = true;
+        }
+    }
+    for (int i = 0; !found && i < reading->groups.count; i++) {
+        if (is_meant(reading, key, reading->groups.names[i])) {
+            set_target(reading, item, "group", reading->groups.names[i], target);
+            warn_if_empty(reading, item, &reading->design->groups[i]);
+            found = true;
+        }
+    }
+    int database = found ? CS_NONE : database_named(reading, key);
+    if (database != CS_NONE) {
+        set_target(reading, item, "database", reading->databases.names[database], target);
+    } else if (!found) {
+        cs_error_at_key(reading->reader, item, "There is no service, role or database %s.%s",
+                        cs_quoted(reading->reader, key), nearest_service(reading, key));
+    }
+}
+
+/* "99.95%" in millionths; -1 when it is no such text. */
+static int64_t share_of(struct cs_reader *reader, const cJSON *item)
+{
+    enum { DECIMALS = 4, PER_PERCENT = 10000 };
+    struct cs_decimal percent;
+    bool good = cs_percent_read(cs_value_at(reader, item), &percent) && percent.whole < 100 &&
+                percent.decimals <= DECIMALS;
+    return good ? cs_number_times(&percent, PER_PERCENT) : -1;
+}
+
+/* The percentage that a number stands for: "99.9" for a share such as "0.999", else the same. */
+static const char *as_percent(struct cs_reader *reader, const char *text)
+{
+    struct cs_decimal number;
+    if (cs_number_read(text, false, &number) == NULL || number.whole > 0 || number.fraction == 0) {
+        return text;
+    }
+    return cs_arena_printf(reader->arena, "%.15g", (double)cs_number_times(&number, 1000000) / 1e4);
+}
+
+/* 99.9, or "99.9%": in millionths. */
+static bool read_availability(struct cs_reader *reader, const cJSON *item, int64_t *share)
+{
+    enum { PER_PERCENT = 10000 };
+    bool is_number = cJSON_IsNumber(item) && item->valuedouble >= CS_TARGET_SHARE_LEAST &&
+                     item->valuedouble <= CS_TARGET_SHARE_MOST;
+    *share = is_number ? (int64_t)(item->valuedouble * PER_PERCENT + 0.5) : share_of(reader, item);
+    if (*share <= 0) {
+        cs_expected_literal(
+            reader, item, "a percentage between 0 and 100, such as 99.9, with at most 4 decimals");
+        return false;
+    }
+    if (is_number && item->valuedouble < 1) {
+        const char *found = cs_found_text(reader, item);
+        const char *percent = as_percent(reader, found);
+        cs_warn(reader, item,
+                "%s is read as %s %%, but can also mean %s %%. Write \"%s%%\" or \"%s%%\".", found,
+                found, percent, found, percent);
+    }
+    return true;
+}
+
+/* Whether a percentage may have been meant: "99.95", or the number. */
+static bool lacks_percent(struct cs_reader *reader, const cJSON *item)
+{
+    struct cs_decimal number;
+    const char *text = cJSON_IsNumber(item) ? cs_found_text(reader, item)
+                                            : cs_value_at(reader, item);
+    const char *end = cs_number_read(text, false, &number);
+    return end != NULL && *end == '\0' && number.whole < 100;
+}
+
+/* "0s", no outage at all, is the shortest time that there is: 0 stands for no target. */
+static bool read_limit(struct cs_reader *reader, const cJSON *item, cs_time *limit)
+{
+    if (lacks_percent(reader, item)) {
+        const char *found = cJSON_IsString(item) ? item->valuestring : cs_found_text(reader, item);
+        cs_error(reader, item,
+                 "%s has no unit. Use \"%s%%\" for an availability, or a duration such as \"5m\".",
+                 cs_found_text(reader, item), as_percent(reader, found));
+        return false;
+    }
+    bool good = cs_read_duration(reader, item, 0, CS_TIME_MAX, limit);
+    *limit += good && *limit == 0;
+    return good;
+}
+
+const char *const cs_target_members[CS_TARGET_MEMBERS] = {
+    "LongestOutage", "Node", "Host",        "Storage",  "Network",       "Software",    "Rack",
+    "Room",          "Site", "Maintenance", "DataLoss", "DataLossAfter", "Availability"};
+
+/* Where the value of a member goes; NULL for one that is no time. */
+static cs_time *limit_of(struct cs_service_target *target, const char *member)
+{
+    for (int type = 0; type < CS_AFTER_TYPES; type++) {
+        if (cs_same_text(member, cs_failure_types[type].member)) {
+            return &target->after[type];
+        }
+    }
+    return strcmp(member, "LongestOutage") == 0 ? &target->longest_outage
+           : strcmp(member, "DataLoss") == 0    ? &target->data_loss
+                                                : NULL;
+}
+
+/* One type of failure, or a list of them. */
+static bool read_loss_after(struct cs_reader *reader, const cJSON *item, const cJSON *types,
+                            unsigned *given)
+{
+    enum { CHOICES = CS_AFTER_MAINTENANCE - 1 };
+    const char *names[CHOICES];
+    for (int i = 0; i < CHOICES; i++) {
+        names[i] = cs_failure_types[i + 1].member;
+    }
+    if (cs_json_member(item, "DataLoss") == NULL) {
+        cs_error_at_key(reader, types, "\"DataLossAfter\" requires a limit. Add \"DataLoss\".");
+        return false;
+    }
+    bool is_list = cJSON_IsArray(types) && types->child != NULL;
+    for (const cJSON *type = is_list ? types->child : types; type != NULL;
+         type = is_list ? type->next : NULL) {
+        size_t choice = 0;
+        if (!cs_read_choice(reader, type, "a type of failure", names, CHOICES, &choice)) {
+            return false;
+        }
+        *given |= 1U << (choice + 1);
+    }
+    return true;
+}
+
+static bool read_member(struct cs_reader *reader, const cJSON *item, const char *key,
+                        struct cs_service_target *target)
+{
+    const cJSON *member = cs_json_member(item, key);
+    cs_time *limit = limit_of(target, key);
+    return limit != NULL ? read_limit(reader, member, limit)
+           : strcmp(key, "Availability") == 0
+               ? read_availability(reader, member, &target->availability)
+               : read_loss_after(reader, item, member, &target->loss_after);
+}
+
+static bool read_target(struct cs_reader *reader, const cJSON *item,
+                        struct cs_service_target *target)
+{
+    if (share_of(reader, item) > 0) { /* "99.9%" */
+        return read_availability(reader, item, &target->availability);
+    }
+    if (!cJSON_IsObject(item)) { /* "5m" alone is the usual target */
+        return read_limit(reader, item, &target->longest_outage);
+    }
+    bool good = cs_check_members(reader, item, "a target", cs_target_members, CS_TARGET_MEMBERS);
+    bool any = false;
+    for (size_t i = 0; i < CS_TARGET_MEMBERS; i++) {
+        if (cs_json_member(item, cs_target_members[i]) != NULL) {
+            any = true;
+            good = read_member(reader, item, cs_target_members[i], target) && good;
+        }
+    }
+    if (!any && good) {
+        cs_missing(reader, item, "LongestOutage", "the longest outage that is acceptable, \"5m\"");
+    }
+    return any && good;
+}
+
+/* The member that a word before a limit stands for, however it is spelled; else the word, which the
+ * reader then refuses with the nearest one. */
+static const char *member_of(struct cs_arena *arena, const char *word)
+{
+    const char *wanted = folded(arena, word, strlen(word));
+    for (size_t i = 0; i < CS_TARGET_MEMBERS; i++) {
+        const char *member = cs_target_members[i];
+        if (strcmp(folded(arena, member, strlen(member)), wanted) == 0) {
+            return member;
+        }
+    }
+    return strcmp(wanted, "server") == 0 ? cs_failure_types[CS_AFTER_NODE].member : word;
+}
+
+static const char *trimmed(struct cs_arena *arena, const char *text, size_t length)
+{
+    while (length > 0 && *text == ' ') {
+        text++;
+        length--;
+    }
+    while (length > 0 && text[length - 1] == ' ') {
+        length--;
+    }
+    return cs_arena_text(arena, text, length);
+}
+
+/* The length of the first of several targets, "Log in=5m; Recording=99.9%". A semicolon before the
+ * equals sign belongs to the name. */
+static size_t first_target(const char *text)
+{
+    size_t name = strcspn(text, "=");
+    size_t length = name + strcspn(text + name, ";");
+    const char *rest = text + length + strspn(text + length, "; ");
+    return *rest == '\0' || strchr(rest, '=') != NULL ? length : strlen(text);
+}
+
+/* The length of a limit, up to the comma that ends it: one between digits belongs to a number. */
+static size_t limit_length(const char *text)
+{
+    size_t length = strcspn(text, ",");
+    while (text[length] == ',' && length > 0 && text[length - 1] >= '0' &&
+           text[length - 1] <= '9' && text[length + 1] >= '0' && text[length + 1] <= '9') {
+        length += 1 + strcspn(text + length + 1, ",");
+    }
+    return length;
+}
+
+/* The members for the types in "a server or storage failure"; returns their number. */
+static size_t types_in(struct cs_arena *arena, const char *text, const char **members)
+{
+    static const char *const fillers[] = {"a", "an", "any", "or", "and", "failure", "failures", ""};
+    size_t count = 0;
+    for (const char *at = text; *at != '\0'; at += strspn(at, " ")) {
+        size_t length = strcspn(at, " ");
+        bool is_filler = false;
+        for (size_t i = 0; i < CS_LEN(fillers); i++) {
+            is_filler = is_filler || strcmp(folded(arena, at, length), fillers[i]) == 0;
+        }
+        if (!is_filler) {
+            members[count++] = member_of(arena, cs_arena_text(arena, at, length));
+        }
+        at += length;
+    }
+    return count;
+}
+
+/* Adds a limit, which may end in "after a server failure". Returns how many parts that are. */
+static size_t add_part(struct cs_arena *arena, struct cs_target_part part, const char *after,
+                       struct cs_target_part *parts)
+{
+    const char **types = CS_NEW_ARRAY(arena, const char *, strlen(after) + 1);
+    size_t count = types_in(arena, after, types);
+    parts[0] = part;
+    if (count > 0 && strcmp(part.member, "LongestOutage") == 0) {
+        for (size_t i = 0; i < count; i++) {
+            parts[i] = (struct cs_target_part){part.service, types[i], part.limit};
+        }
+        return count;
+    }
+    const char *list = count == 0 ? NULL : types[0];
+    for (size_t i = 1; i < count; i++) {
+        list = cs_arena_printf(arena, "%s,%s", list, types[i]);
+    }
+    if (list != NULL) {
+        parts[1] = (struct cs_target_part){part.service, "DataLossAfter", list};
+    }
+    return list != NULL ? 2 : 1;
+}
+
+static size_t parts_of_one(struct cs_arena *arena, const char *text, struct cs_target_part *parts)
+{
+    static const char after[] = " after ";
+    size_t name = strcspn(text, "=");
+    size_t count = 0;
+    for (const char *at = text + name; *at != '\0'; at += limit_length(at)) {
+        at++; /* the equals sign, or a comma */
+        const char *whole = trimmed(arena, at, limit_length(at));
+        const char *types = strstr(whole, after);
+        const char *limit = types == NULL ? whole : trimmed(arena, whole, (size_t)(types - whole));
+        size_t word = strcspn(limit, "0123456789");
+        const char *blank = word > 0 && limit[word] != '\0' && limit[word - 1] == ' '
+                                ? limit + word - 1
+                                : strrchr(limit, ' ');
+        bool is_share = limit[0] != '\0' && limit[strlen(limit) - 1] == '%';
+        struct cs_target_part part = {trimmed(arena, text, name),
+                                      is_share ? "Availability" : "LongestOutage", limit};
+        if (blank != NULL && (limit[0] < '0' || limit[0] > '9')) { /* "storage 1h" */
+            part.member = member_of(arena, trimmed(arena, limit, (size_t)(blank - limit)));
+            part.limit = blank + 1;
+        }
+        count += add_part(arena, part, types == NULL ? "" : types + strlen(after), parts + count);
+    }
+    return count;
+}
+
+size_t cs_target_parts(struct cs_arena *arena, const char *text, struct cs_target_part *parts)
+{
+    size_t count = 0;
+    while (*text != '\0') {
+        size_t length = first_target(text);
+        count += parts_of_one(arena, cs_arena_text(arena, text, length), parts + count);
+        text += length + strspn(text + length, "; ");
+    }
+    return count;
+}
+
+size_t cs_target_changes(struct cs_arena *arena, const char *text, const char **changes)
+{
+    struct cs_target_part *parts = CS_NEW_ARRAY(arena, struct cs_target_part, strlen(text) + 1);
+    size_t n_parts = cs_target_parts(arena, text, parts);
+    size_t count = 0;
+    for (size_t i = 0; i < n_parts; i++) {
+        bool is_list = strcmp(parts[i].member, "DataLossAfter") == 0;
+        changes[count++] = cs_arena_printf(arena, "Targets[%s].%s=%s%s%s", parts[i].service,
+                                           parts[i].member, is_list ? "[" : "", parts[i].limit,
+                                           is_list ? "]" : "");
+        if (strcmp(parts[i].member, "DataLoss") == 0) { /* for all failures, unless types follow */
+            changes[count++] = cs_arena_printf(arena, "Targets[%s].DataLossAfter=null",
+                                               parts[i].service);
+        }
+    }
+    return count;
+}
+
+void cs_design_read_targets(struct cs_reader *reader, const cJSON *root, struct cs_design *design)
+{
+    const cJSON *targets = cs_json_member(root, "Targets");
+    if (targets == NULL || !cs_is_object(reader, targets, "targets (service and duration)")) {
+        return;
+    }
+    struct cs_design_names names;
+    struct reading reading = {.reader = reader, .design = design};
+    cs_design_names_init(&names, reader->arena, design);
+    cs_client_names_init(&reading.clients, reader->arena, design);
+    reading.groups = names.of[CS_PT_GROUP];
+    reading.databases = names.of[CS_PT_DATABASE];
+    int most = reading.clients.count + reading.groups.count + reading.databases.count;
+    reading.list = CS_NEW_ARRAY(reader->arena, struct cs_service_target, (size_t)most + 1);
+    for (const cJSON *item = targets->child; item != NULL; item = item->next) {
+        struct cs_service_target target = {0};
+        if (read_target(reader, item, &target)) {
+            apply(&reading, item, &target);
+        }
+    }
+    design->targets = reading.list;
+    design->n_targets = reading.count;
+}

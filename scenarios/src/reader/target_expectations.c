@@ -1,0 +1,169 @@
+/* What a single run can meet or miss of the targets, as expectations. */
+#include <string.h>
+
+#include "models/design/protection.h"
+#include "models/sql/hosting.h"
+#include "scenarios/src/reader/design/targets.h"
+#include "scenarios/src/reader/scenario.h"
+
+static const struct keeper {
+    enum cs_client_id client;
+    int components[2]; /* enum cs_component_id; CS_NONE */
+    const char *unstored;
+} keepers[] = {
+#define KEEPER(service, one, other, unstored) {service, {one, other}, unstored},
+#include "vocabulary/keepers.def"
+#undef KEEPER
+};
+
+static const struct keeper *keeper_of(const char *client)
+{
+    for (size_t i = 0; i < CS_LEN(keepers); i++) {
+        const char *name = cs_client_types[keepers[i].client].name;
+        size_t length = strlen(name);
+        if (strncmp(client, name, length) == 0 &&
+            (client[length] == '\0' || client[length] == ',')) {
+            return &keepers[i];
+        }
+    }
+    return NULL;
+}
+
+static void add_database(struct cs_arena *arena, const struct cs_design *design, int database,
+                         struct cs_service_target *target)
+{
+    const char *subject = cs_arena_printf(arena, "database/%s",
+                                          design->sql.databases[database].name);
+    for (int i = 0; i < target->n_databases; i++) {
+        if (strcmp(target->databases[i], subject) == 0) {
+            return;
+        }
+    }
+    target->databases[target->n_databases++] = subject;
+}
+
+static void add_databases(struct cs_arena *arena, const struct cs_design *design,
+                          const struct keeper *keeper, struct cs_service_target *target)
+{
+    for (int i = 0; i < design->n_components; i++) {
+        const struct cs_component *component = &design->components[i];
+        bool keeps = (int)component->type == keeper->components[0] ||
+                     (int)component->type == keeper->components[1];
+        if (keeps && component->database != CS_NONE) {
+            add_database(arena, design, component->database, target);
+        }
+    }
+}
+
+void cs_target_find_data(struct cs_arena *arena, const struct cs_design *design,
+                         struct cs_service_target *target)
+{
+    const char *name = strchr(target->subject, '/') + 1;
+    const struct cs_sql *sql = &design->sql;
+    target->databases = CS_NEW_ARRAY(arena, const char *, (size_t)sql->n_databases + 1);
+    if (strncmp(target->subject, "client/", strlen("client/")) == 0) {
+        const struct keeper *keeper = keeper_of(name);
+        if (keeper != NULL) {
+            add_databases(arena, design, keeper, target);
+            target->unstored = keeper->unstored;
+            const struct cs_component *recorder = cs_recorder_of_service(design, target->subject);
+            target->edge_storage = recorder == NULL ? 0 : recorder->recorder.edge_storage;
+            target->survives_site = cs_count_domains(design, CS_DOMAIN_SITE) > 1 &&
+                                    (recorder == NULL ||
+                                     recorder->recorder.camera_site == 0); /* X238 */
+        }
+        return;
+    }
+    for (int i = 0; i < sql->n_databases; i++) {
+        int group = sql->databases[i].group;
+        int role = group == CS_NONE ? cs_sql_role(design)
+                                    : design->resources[sql->groups[group].resource].group;
+        const char *owner = cs_is_part(target->subject, CS_PT_DATABASE) ? sql->databases[i].name
+                            : role == CS_NONE                           ? NULL
+                                                                        : design->groups[role].name;
+        if (cs_same_text(owner, name)) {
+            add_database(arena, design, i, target);
+        }
+    }
+}
+
+struct adding {
+    struct cs_arena *arena;
+    struct cs_expectation *list;
+    int count;
+    const char *subject;
+    const char *file; /* the scenario's */
+    uint32_t line;    /* of the target in that file; 0: it stands elsewhere */
+};
+
+static struct cs_expectation *add(struct adding *adding, const char *form, cs_time limit,
+                                  const char *detail)
+{
+    struct cs_expectation *added = &adding->list[adding->count++];
+    *added = (struct cs_expectation){.id = cs_arena_printf(adding->arena, "target %s%s%s",
+                                                           strchr(adding->subject, '/') + 1,
+                                                           detail[0] == '\0' ? "" : ", ", detail),
+                                     .form = form,
+                                     .subject = adding->subject,
+                                     .value = limit,
+                                     .has_value = true,
+                                     .line = adding->line};
+    return added;
+}
+
+static void set_line(struct adding *adding, const struct cs_service_target *target, int type)
+{
+    const char *file = target->given[type].file;
+    adding->line = file != NULL && strcmp(file, adding->file) == 0 ? target->given[type].line : 0;
+}
+
+static void expect_target(struct adding *adding, const struct cs_service_target *target)
+{
+    adding->subject = target->subject;
+    set_line(adding, target, CS_AFTER_OTHER);
+    if (target->longest_outage > 0) {
+        (void)add(adding, "target-outage", target->longest_outage, "");
+    }
+    for (int type = 0; type < CS_AFTER_TYPES; type++) {
+        if (target->after[type] > 0) {
+            const struct cs_failure_type_names *names = &cs_failure_types[type];
+            set_line(adding, target, type);
+            add(adding, "target-outage", target->after[type], names->title)->to = names->wire;
+        }
+    }
+    if (target->data_loss == 0) {
+        return;
+    }
+    set_line(adding, target, CS_AFTER_OTHER);
+    if (target->unstored != NULL) {
+        add(adding, "target-data-loss", target->data_loss, target->unstored)->to = target->unstored;
+    }
+    for (int i = 0; i < target->n_databases; i++) {
+        const char *name = strchr(target->databases[i], '/') + 1;
+        add(adding, "target-data-loss", target->data_loss,
+            cs_arena_printf(adding->arena, "data in %s", name))
+            ->object = target->databases[i];
+    }
+}
+
+void cs_scenario_expect_targets(struct cs_scenario_reader *s)
+{
+    const struct cs_design *design = s->design;
+    struct cs_scenario *scenario = s->scenario;
+    if (design->n_targets == 0) {
+        return;
+    }
+    int most = CS_AFTER_TYPES + design->sql.n_databases + 2; /* of a target */
+    struct adding adding = {
+        .arena = s->reader->arena, .count = scenario->n_expectations, .file = scenario->file};
+    adding.list = CS_NEW_ARRAY(s->reader->arena, struct cs_expectation,
+                               (size_t)(adding.count + most * design->n_targets));
+    for (int i = 0; i < adding.count; i++) {
+        adding.list[i] = scenario->expectations[i];
+    }
+    for (int i = 0; i < design->n_targets; i++) {
+        expect_target(&adding, &design->targets[i]);
+    }
+    scenario->expectations = adding.list;
+    scenario->n_expectations = adding.count;
+}
