@@ -25,7 +25,7 @@ set(FOLDERS sim models scenarios campaign oracle import reports study cli)
 
 file(GLOB_RECURSE unclaimed RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS
      "${ROOT_GLOB}/tests/*.c")
-list(FILTER unclaimed EXCLUDE REGEX "^(fuzz|mutation|cli/inject|windows)/")  # built elsewhere
+list(FILTER unclaimed EXCLUDE REGEX "^(arena|fuzz|mutation|cli/inject|windows)/")  # built elsewhere
 
 # Takes the sources of a folder from `unclaimed`.
 function(cs_claim folder variable)

@@ -117,6 +117,9 @@ check(lint/formats     lint+ci NEEDS linters RUN ${TESTS}/formats/lint)
 
 check(formats/page formats+ci NEEDS page-modules RUN node tests/formats/page.test.mjs "${PROGRAM}")
 
+check(arena/gcc   quick RUN ${TESTS}/arena/run gcc)
+check(arena/clang sanitizers+ci RUN ${TESTS}/arena/run clang)
+
 # At a fixed address, the program starts a quarter faster: the sanitizers' tables need no relocation.
 set(SANITIZED -DCMAKE_C_COMPILER=clang -DCS_SANITIZE=ON -DCMAKE_EXE_LINKER_FLAGS=-no-pie)
 build(asan sanitizers "${SOURCE}" ${SANITIZED} -DCMAKE_C_FLAGS_RELEASE=-O1)

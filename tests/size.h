@@ -5,16 +5,9 @@
 #ifndef CS_TEST_SIZE_H
 #define CS_TEST_SIZE_H
 
-#if defined(__SANITIZE_ADDRESS__)
-#define SANITIZED 1
-#elif defined(__has_feature)
-#if __has_feature(address_sanitizer)
-#define SANITIZED 1
-#endif
-#endif
-#ifndef SANITIZED
-#define SANITIZED 0
-#endif
+#include "sim/base/poison.h"
+
+#define SANITIZED CS_HAS_ADDRESS_SANITIZER
 
 /* A number, or a string literal that can be joined with others. */
 #if SANITIZED

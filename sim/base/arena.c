@@ -6,9 +6,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/poison.h"
+
 #define ALIGNMENT     16U
 #define FIRST_BLOCK   ((size_t)16 * 1024)
 #define LARGEST_BLOCK ((size_t)4 * 1024 * 1024)
+
+/* Poisoned bytes after each piece. They don't count towards the limit of an arena, so that the
+ * limit is reached at the same point in every build. */
+#define GAP (CS_HAS_ADDRESS_SANITIZER ? 2 * ALIGNMENT : 0U)
 
 struct block {
     struct block *before;
@@ -72,6 +78,7 @@ static struct block *add_block(struct cs_arena *arena, size_t at_least)
         cs_die("not enough memory: the system refused another %zu bytes", size);
     }
     *block = (struct block){.before = arena->last, .size = size, .is_zeroed = is_zeroed};
+    CS_POISON(block + 1, size);
     arena->last = block;
     if (arena->next_size < LARGEST_BLOCK) {
         arena->next_size *= 2;
@@ -87,12 +94,13 @@ static inline void *reserve(struct cs_arena *arena, size_t bytes)
     }
     size_t rounded = (bytes + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
     struct block *block = arena->last;
-    if (block == NULL || block->size - block->used < rounded) {
-        block = add_block(arena, rounded);
+    if (block == NULL || block->size - block->used < rounded + GAP) {
+        block = add_block(arena, rounded + GAP);
     }
     void *memory = (char *)(block + 1) + block->used;
-    block->used += rounded;
+    block->used += rounded + GAP;
     arena->used += rounded;
+    CS_UNPOISON(memory, bytes);
     return memory;
 }
 
@@ -113,15 +121,19 @@ void *cs_arena_grow(struct cs_arena *arena, const void *array, size_t count, siz
 void cs_arena_save(struct cs_arena *arena)
 {
     CS_ASSERT(arena->saved == NULL && arena->last != NULL);
-    arena->saved = malloc(sizeof *arena->saved + arena->used);
+    size_t size = 0;
+    for (const struct block *block = arena->last; block != NULL; block = block->before) {
+        size += block->used;
+    }
+    arena->saved = malloc(sizeof *arena->saved + size);
     if (arena->saved == NULL) {
-        cs_die("not enough memory: the system refused another %zu bytes", arena->used);
+        cs_die("not enough memory: the system refused another %zu bytes", size);
     }
     arena->saved->arena = *arena;
     arena->saved->last_used = arena->last->used;
     char *bytes = arena->saved->bytes;
     for (const struct block *block = arena->last; block != NULL; block = block->before) {
-        memcpy(bytes, block + 1, block->used);
+        cs_copy_poisoned(bytes, block + 1, block->used);
         bytes += block->used;
     }
 }
@@ -132,11 +144,12 @@ void cs_arena_restore(struct cs_arena *arena)
     CS_ASSERT(saved != NULL);
     free_blocks_after(arena, saved->arena.last);
     *arena = saved->arena;
+    CS_POISON((char *)(arena->last + 1) + saved->last_used, arena->last->used - saved->last_used);
     arena->last->used = saved->last_used;
     arena->last->is_zeroed = false;
     const char *bytes = saved->bytes;
     for (struct block *block = arena->last; block != NULL; block = block->before) {
-        memcpy(block + 1, bytes, block->used);
+        cs_copy_poisoned(block + 1, bytes, block->used);
         bytes += block->used;
     }
 }
@@ -220,6 +233,7 @@ size_t cs_array_bytes(size_t count, size_t size)
 
 void *cs_arena_copy(struct cs_arena *arena, const void *array, size_t count, size_t size)
 {
-    void *copy = cs_arena_take(arena, cs_array_bytes(count + 1, size));
+    char *copy = cs_arena_take(arena, cs_array_bytes(count + 1, size));
+    CS_POISON(copy + count * size, size);
     return count == 0 ? copy : memcpy(copy, array, count * size);
 }

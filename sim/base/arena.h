@@ -1,4 +1,5 @@
-/* sim/base/arena.h: memory that is taken piece by piece and given back as a whole. */
+/* sim/base/arena.h: memory that is taken piece by piece and given back as a whole.
+ * AddressSanitizer reports an access beyond a piece, or to a piece that was given back. */
 #ifndef CS_ARENA_H
 #define CS_ARENA_H
 
