@@ -321,15 +321,17 @@ static void fit(struct cs_rescaling *it, const struct cs_state_parts *parts,
 
 /* ---- Inputs ---- */
 
-/* The downtime with the inputs that have this key, or with `only` one, at an end of their range. */
-static double at_end(const struct cs_rescaling *it, const char *key,
-                     const struct cs_uncertain *only, bool is_worst)
+/* The downtime with one input at an end of its range; unless it `is_alone`, also with all other
+ * inputs that have its key. */
+static double at_end(const struct cs_rescaling *it, const struct cs_uncertain *moved, bool is_alone,
+                     bool is_worst)
 {
     const struct cs_inputs *inputs = &it->of->inputs;
     for (int i = 0; i < inputs->count; i++) {
         const struct cs_uncertain *input = &inputs->list[i];
         const bool moves = input->factors != NULL &&
-                           (only != NULL ? input == only : strcmp(input->told.key, key) == 0);
+                           (is_alone ? input == moved
+                                     : strcmp(input->told.key, moved->told.key) == 0);
         it->of->factors[i] = !moves ? 1.0 : is_worst ? input->worst : input->best;
     }
     return downtime(it);
@@ -352,8 +354,8 @@ static void list_guesses(const struct cs_rescaling *it, struct cs_sizing_sensiti
     const struct cs_inputs *inputs = &it->of->inputs;
     double *widths = CS_NEW_ARRAY(it->of->arena, double, (size_t)inputs->count);
     for (int i = 0; i < inputs->count; i++) {
-        widths[i] = at_end(it, NULL, &inputs->list[i], true) -
-                    at_end(it, NULL, &inputs->list[i], false);
+        widths[i] = at_end(it, &inputs->list[i], true, true) -
+                    at_end(it, &inputs->list[i], true, false);
     }
     to->guesses = CS_NEW_ARRAY(it->of->arena, struct cs_sizing_guess, (size_t)inputs->count);
     for (int i = 0; i < inputs->count; i++) {
@@ -361,8 +363,8 @@ static void list_guesses(const struct cs_rescaling *it, struct cs_sizing_sensiti
             continue;
         }
         struct cs_sizing_guess one = inputs->list[i].told;
-        const double best = at_end(it, one.key, NULL, false);
-        const double worst = at_end(it, one.key, NULL, true);
+        const double best = at_end(it, &inputs->list[i], false, false);
+        const double worst = at_end(it, &inputs->list[i], false, true);
         one.low_us = best < worst ? best : worst;
         one.high_us = best < worst ? worst : best;
         size_t at = to->n_guesses++;
