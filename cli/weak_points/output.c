@@ -140,12 +140,9 @@ static bool advise(const struct cs_weak_output *output, const struct cs_analysis
     return whole && find_worst_effects(output, analysis, report);
 }
 
-static int verdict(const struct cs_args *args, const struct cs_weak_points *points)
+static int exit_status(const struct cs_args *args, const struct cs_weak_points *points)
 {
-    bool fails = points->n_missed > 0;
-    for (size_t i = 0; i < points->n_losses; i++) {
-        fails = fails || points->losses[i].is_missed;
-    }
+    bool fails = points->verdict == CS_TARGET_MISSED;
     for (size_t i = 0; cs_args_has(args, "fail-on-new") && i < points->n_findings; i++) {
         fails = fails || points->findings[i].is_new || points->findings[i].is_worse;
     }
@@ -230,5 +227,5 @@ int cs_weak_output_write(const struct cs_weak_output *output, const struct cs_an
     if (output->row > 0) {
         return status == CS_EXIT_HELD ? cs_weak_show(output, analysis, &report) : status;
     }
-    return print(output, &report, cs_worse(status, verdict(output->args, points)));
+    return print(output, &report, cs_worse(status, exit_status(output->args, points)));
 }

@@ -35,7 +35,7 @@ void cs_weak_add_verdict(const struct cs_weak_layout *layout)
     cs_weak_add_text(layout, CS_INK_BAD,
                      layout->paper == NULL ? layout->summary->fails_check : NULL);
     cs_weak_add_text(layout, CS_INK_BAD, layout->summary->always_out);
-    cs_doc_text(layout->document, inks[layout->summary->verdict], layout->summary->targets);
+    cs_doc_text(layout->document, inks[layout->summary->points->verdict], layout->summary->targets);
     cs_weak_add_text(layout, CS_INK_DOUBT, layout->summary->data_at_risk);
 }
 

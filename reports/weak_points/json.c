@@ -282,7 +282,7 @@ static void put_summary(struct cs_text *out, const struct cs_weak_summary *summa
     cs_json_text(out, "against", summary->against);
     cs_json_text(out, "headline", summary->headline);
     cs_json_text(out, "sentence", summary->sentence);
-    cs_json_text(out, "verdict", verdicts[summary->verdict]);
+    cs_json_text(out, "verdict", verdicts[summary->points->verdict]);
     cs_json_text(out, "targets", summary->targets);
     cs_json_begin(out, "lists", "[");
     for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {

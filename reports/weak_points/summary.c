@@ -532,7 +532,10 @@ static void select_loss(struct cs_weak_summary *summary)
     const struct cs_weak_loss *worst = points->losses;
     for (size_t i = 1; i < points->n_losses; i++) {
         const struct cs_weak_loss *loss = &points->losses[i];
-        worst = loss->most - loss->limit > worst->most - worst->limit ? loss : worst;
+        const bool is_worse = loss->is_missed != worst->is_missed
+                                  ? loss->is_missed
+                                  : loss->most - loss->limit > worst->most - worst->limit;
+        worst = is_worse ? loss : worst;
     }
     const char *said = with_row(summary, cs_weak_say_loss(&summary->words, worst), worst);
     if (worst->is_missed && worst->unstored == NULL && worst->most != CS_TIME_MAX &&
@@ -542,11 +545,9 @@ static void select_loss(struct cs_weak_summary *summary)
     if (worst->premise != NULL) {
         said = cs_arena_printf(summary->words.arena, "%s %s", said, worst->premise);
     }
-    summary->targets = summary->verdict == CS_TARGET_NONE
+    summary->targets = points->n_missed + points->n_targets == 0
                            ? said
                            : cs_arena_printf(summary->words.arena, "%s %s", summary->targets, said);
-    bool missed = worst->is_missed || summary->verdict == CS_TARGET_MISSED;
-    summary->verdict = missed ? CS_TARGET_MISSED : CS_TARGET_MET;
 }
 
 static void select_targets(struct cs_weak_summary *summary)
@@ -564,10 +565,8 @@ static void select_targets(struct cs_weak_summary *summary)
     size_t unchecked = points->n_unchecked;
     enum cs_fixed_text text = CS_T_WEAK_NO_TARGETS;
     if (points->n_missed > 0) {
-        summary->verdict = CS_TARGET_MISSED;
         text = CS_T_WEAK_TARGETS_MISSED;
     } else if (points->n_targets > 0) {
-        summary->verdict = CS_TARGET_MET;
         text = unchecked + points->n_losses > 0 ? CS_T_WEAK_TARGETS_MET_BUT : CS_T_WEAK_TARGETS_MET;
     }
     summary->targets = CS_WEAK_SAY(
@@ -579,7 +578,7 @@ static void select_targets(struct cs_weak_summary *summary)
     if (unchecked > 0) {
         summary->targets = CS_WEAK_SAY(
             &summary->words,
-            summary->verdict == CS_TARGET_NONE ? CS_T_WEAK_NO_TARGETS_BUT : CS_T_WEAK_UNCHECKED,
+            points->verdict == CS_TARGET_NONE ? CS_T_WEAK_NO_TARGETS_BUT : CS_T_WEAK_UNCHECKED,
             {"verdict", summary->targets},
             {"list",
              cs_weak_join(&summary->words, points->unchecked, unchecked, MOST_NAMED, "; ")});

@@ -125,8 +125,7 @@ struct cs_weak_summary {
     const char *always_out;   /* services that never work, and are in no list; NULL: none */
     const char *data_at_risk; /* a sentence; NULL: there is none, or it has a target */
     const char *fails_check;  /* NULL: the design has no errors */
-    enum cs_target_result verdict;
-    const char *targets; /* the same in words, with the targets that were not checked */
+    const char *targets;      /* the verdict in words, with the targets that were not checked */
     struct cs_weak_judged *judged;
     size_t n_judged;
     struct cs_weak_row *rows; /* one for each finding */

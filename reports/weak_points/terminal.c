@@ -54,7 +54,7 @@ void cs_weak_print_summary(struct cs_paper *paper, const struct cs_weak_report *
         cs_weak_add_changes(&layout);
         cs_doc_gap(layout.document);
     }
-    if (summary->verdict == CS_TARGET_MISSED) {
+    if (summary->points->verdict == CS_TARGET_MISSED) {
         cs_weak_add_text(&layout, CS_INK_PLAIN,
                          cs_doc_fixed(layout.document, CS_T_WEAK_ASK_ASSESS));
     }

@@ -305,6 +305,8 @@ struct cs_weak_points {
     size_t n_targets, n_missed; /* services with an outage target; single failures that miss one */
     const struct cs_weak_loss *losses; /* the targets for data loss */
     size_t n_losses;
+    /* On all of these targets together: met, missed, or none if there is no target. */
+    enum cs_target_result verdict;
     const char *backups;          /* advice to back up as often as these targets need; NULL: none */
     const char *const *unchecked; /* the other targets, as noun phrases */
     size_t n_unchecked;

@@ -77,6 +77,17 @@ static const char *say_unchecked(const struct cs_weak_search *search, const stru
                                   {"name", subject->name}, {"type", type == NULL ? "" : type});
 }
 
+static enum cs_target_result overall_verdict(const struct cs_weak_points *points)
+{
+    bool is_missed = points->n_missed > 0;
+    for (size_t i = 0; i < points->n_losses; i++) {
+        is_missed = is_missed || points->losses[i].is_missed;
+    }
+    return is_missed                                  ? CS_TARGET_MISSED
+           : points->n_targets + points->n_losses > 0 ? CS_TARGET_MET
+                                                      : CS_TARGET_NONE;
+}
+
 void cs_verdicts_find(const struct cs_weak_search *search, struct cs_weak_points *points)
 {
     struct cs_arena *arena = search->arena;
@@ -118,6 +129,7 @@ void cs_verdicts_find(const struct cs_weak_search *search, struct cs_weak_points
     }
     points->data_at_risk = cs_data_at_risk(arena, search);
     points->losses = losses;
+    points->verdict = overall_verdict(points);
     points->unchecked = unchecked;
     points->subjects = search->subjects;
     points->n_subjects = search->n_subjects;

@@ -208,6 +208,7 @@ static void miss_target(void)
     lasting[0].limit = brief.limit = 5 * CS_MINUTE;
     lasting[0].missed = failures[0].missed = findings[0].missed = effects[0]->missed = true;
     points.n_targets = points.n_missed = 1;
+    points.verdict = CS_TARGET_MISSED;
 }
 
 Test(weak_report, the_first_screen_has_the_worst_of_each_list_and_what_to_change)
