@@ -56,11 +56,14 @@ foreach(folder IN LISTS FOLDERS)
   set_source_files_properties(${plain} PROPERTIES COMPILE_OPTIONS -O0)  # optimising costs more than it saves
 endforeach()
 
-# Makes calls of the system fail: it is loaded into the program, not into the test.
-add_library(inject MODULE cli/inject/inject.c)
-target_link_libraries(inject PRIVATE ${CMAKE_DL_LIBS})
-target_compile_options(inject PRIVATE -Wall -Wextra -Werror -fno-sanitize=all)
-set_target_properties(inject PROPERTIES C_EXTENSIONS ON LINK_OPTIONS -fno-sanitize=all)
+# Libraries that are loaded into the program, not into the test: inject makes calls of the system fail,
+# and watch records exit statuses.
+foreach(library inject watch)
+  add_library(${library} MODULE cli/inject/${library}.c)
+  target_link_libraries(${library} PRIVATE ${CMAKE_DL_LIBS})
+  target_compile_options(${library} PRIVATE -Wall -Wextra -Werror -fno-sanitize=all)
+  set_target_properties(${library} PROPERTIES C_EXTENSIONS ON LINK_OPTIONS -fno-sanitize=all)
+endforeach()
 
 # Proves that the oracle notices changed traces.
 list(FILTER SOURCES_oracle EXCLUDE REGEX "_test\\.c$")
@@ -71,10 +74,11 @@ target_compile_definitions(proof PRIVATE CS_SOURCE_DIR="${PROJECT_SOURCE_DIR}" _
 
 add_dependencies(test_study clustersim)  # for the templates of `init`
 target_compile_definitions(test_study PRIVATE CS_BINARY="$<TARGET_FILE:clustersim>")
-add_dependencies(test_cli clustersim inject proof)
+add_dependencies(test_cli clustersim inject watch proof)
 target_sources(test_cli PRIVATE reports/made_sizing.c)
 target_compile_definitions(test_cli PRIVATE CS_BINARY="$<TARGET_FILE:clustersim>"
-                                            CS_INJECT_LIBRARY="$<TARGET_FILE:inject>")
+                                            CS_INJECT_LIBRARY="$<TARGET_FILE:inject>"
+                                            CS_WATCH_LIBRARY="$<TARGET_FILE:watch>")
 
 # CTest reads checks.cmake when it starts, so that the test programs can list their suites.
 file(GENERATE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/checks.cmake CONTENT "

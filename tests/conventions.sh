@@ -32,6 +32,10 @@ forbid "a function that is banned everywhere" \
     '\b(strc[p]y|strc[a]t|spr[i]ntf|ge[t]s|strt[o]k|at[o]i|vspr[i]ntf)[(]' "${code[@]}"
 mapfile -t commands < <(printf '%s\n' "${code[@]}" | grep '^cli/' | grep -vE '^cli/(system/|outputs\.c)')
 forbid "a file is written or removed without cli/outputs.h" '\bcs_os_(replace|save|remove)[(]' "${commands[@]}"
+mapfile -t cli_tests < <(printf '%s\n' "${code[@]}" | grep '^tests/cli/' | grep -v '^tests/cli/support\.')
+forbid "a local helper in place of expect_is, expect_has or expect_lacks of tests/cli/support.h" \
+    '^[a-z].* expect(_(is|has|says|lacks|status|that|of|output))?[(]|^[a-z].* expect\w*[(]const char \*command,|define expect' \
+    "${cli_tests[@]}"
 
 # Functions of at most 60 lines: from a brace in the first column to the one that closes it.
 long=$(awk 'FNR == 1 { open = 0 }

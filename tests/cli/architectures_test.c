@@ -12,25 +12,25 @@
 
 Test(architectures, the_cheapest_way_that_meets_the_targets_is_chosen)
 {
-    expect(SERVER COMPARE "--target 'Log in=99.5%' " CHOICE, 0,
-           "[\"single-server\",\"price\",null]");
-    expect(COMPARE "--target 'Log in=99.975%' --price architecture:failover-pair=9000 --price "
-                   "architecture:cluster=8000 --price mirror=500 --price monitoring=1 " CHOICE,
-           0, "[\"cluster\",\"price\",\"time between ");
+    expect_is(SERVER COMPARE "--target 'Log in=99.5%' " CHOICE, 0,
+              "[\"single-server\",\"price\",null]\n");
+    expect_has(COMPARE "--target 'Log in=99.975%' --price architecture:failover-pair=9000 --price "
+                       "architecture:cluster=8000 --price mirror=500 --price monitoring=1 " CHOICE,
+               0, "[\"cluster\",\"price\",\"time between ");
 }
 
 Test(architectures, a_small_lead_is_not_paid_for_and_the_choice_is_close)
 {
-    expect(SERVER "@ compare d.json --architectures " CHOICE, 0,
-           "[\"failover-pair\",\"tie\",\"time between");
+    expect_has(SERVER "@ compare d.json --architectures " CHOICE, 0,
+               "[\"failover-pair\",\"tie\",\"time between");
 }
 
 Test(architectures, the_first_screen_has_the_design_as_it_is_and_the_changes_of_the_choice)
 {
-    expect(SERVER COMPARE
-           "--width 900 >s; grep -c -e '^Choose a' -e '^  As designed .* hardware "
-           "failure' -e '^  Failover pair .*Express' -e '^   *Monitor the services' s",
-           0, "4\n");
+    expect_is(SERVER COMPARE
+              "--width 900 >s; grep -c -e '^Choose a' -e '^  As designed .* hardware "
+              "failure' -e '^  Failover pair .*Express' -e '^   *Monitor the services' s",
+              0, "4\n");
 }
 
 #define MONITORED                                                                                  \
@@ -39,41 +39,43 @@ Test(architectures, the_first_screen_has_the_design_as_it_is_and_the_changes_of_
 
 Test(architectures, both_commands_choose_the_same_way_for_the_same_price)
 {
-    expect(SERVER COMPARE MONITORED "--json | jq -c '.architectures | .choice as $c | .ways[] | "
-                                    "select(.id == $c) | [.id, .price]'",
-           0, "[\"failover-pair\",\"15,500\"]");
-    expect(ASSESS MONITORED "--json | jq -c '.architecture | [.id, .price]'", 0,
-           "[\"failover-pair\",\"15,500\"]");
+    expect_is(SERVER COMPARE MONITORED "--json | jq -c '.architectures | .choice as $c | .ways[] | "
+                                       "select(.id == $c) | [.id, .price]'",
+              0, "[\"failover-pair\",\"15,500\"]\n");
+    expect_is(ASSESS MONITORED "--json | jq -c '.architecture | [.id, .price]'", 0,
+              "[\"failover-pair\",\"15,500\"]\n");
 }
 
 Test(architectures, one_server_is_not_made_virtual_under_its_own_name)
 {
-    expect(SERVER COMPARE "--target 'Log in=99.97%' --forbid witness --json | jq -c "
-                          "'.architectures.ways[0] | [.id, .targets[0].result]'",
-           0, "[\"single-server\",\"missed\"]");
+    expect_is(SERVER COMPARE "--target 'Log in=99.97%' --forbid witness --json | jq -c "
+                             "'.architectures.ways[0] | [.id, .targets[0].result]'",
+              0, "[\"single-server\",\"missed\"]\n");
 }
 
 #define TIMES "--json | jq -c '[.architectures.ways[] | "
 
 Test(architectures, given_times_reach_the_servers_of_all_ways_or_of_none)
 {
-    expect("@ init design d.json --template xprotect --target 'Log in=99%' >o; " COMPARE
-           "--set 'Groups[SQL Server].Resources[SQL Server].OnlineTime=5m' --forbid witness " TIMES
-           ".patching.outage_us > 300e6] | unique'",
-           0, "[true]");
-    expect(COMPARE TWO_WAYS "--set Failures.ComputerHardware.Repair=30d " TIMES
-                            ".downtimeYear_us < 6 * 3600e6] | unique'",
-           0, "[true]");
+    expect_is(
+        "@ init design d.json --template xprotect --target 'Log in=99%' >o; " COMPARE
+        "--set 'Groups[SQL Server].Resources[SQL Server].OnlineTime=5m' --forbid witness " TIMES
+        ".patching.outage_us > 300e6] | unique'",
+        0, "[true]\n");
+    expect_is(COMPARE TWO_WAYS "--set Failures.ComputerHardware.Repair=30d " TIMES
+                               ".downtimeYear_us < 6 * 3600e6] | unique'",
+              0, "[true]\n");
 }
 
 Test(architectures, a_third_node_is_bought_with_its_edition_where_failures_overlap)
 {
-    expect("@ init design d.json --template xprotect --target 'Log in=99.98%' >o; @ compare d.json "
-           "--architectures --forbid witness --forbid failover-licence --forbid hypervisor-ha "
-           "--set 'Failures.ServerHardware={Every:exponential(3y),Repair:14d}' --json | jq -c "
-           "'.architectures.ways[] | select(.present) | [.targets[0].result, .edition, "
-           "([.purchases[], .improvements[] | .id | select(startswith(\"sql\"))])]'",
-           0, "[\"met\",\"Enterprise\",[\"sql-licence:Enterprise\"]]");
+    expect_is(
+        "@ init design d.json --template xprotect --target 'Log in=99.98%' >o; @ compare d.json "
+        "--architectures --forbid witness --forbid failover-licence --forbid hypervisor-ha "
+        "--set 'Failures.ServerHardware={Every:exponential(3y),Repair:14d}' --json | jq -c "
+        "'.architectures.ways[] | select(.present) | [.targets[0].result, .edition, "
+        "([.purchases[], .improvements[] | .id | select(startswith(\"sql\"))])]'",
+        0, "[\"met\",\"Enterprise\",[\"sql-licence:Enterprise\"]]\n");
 }
 
 #define GROUP "@ init design d.json --template xprotect --sql availability-group "
@@ -83,29 +85,30 @@ Test(architectures, a_third_node_is_bought_with_its_edition_where_failures_overl
 
 Test(architectures, another_node_of_a_group_gets_a_replica)
 {
-    expect(GROUP "--target 'Log in=99.98%' >o; @ assess d.json "
-                 "--forbid architecture --save s.json --set "
-                 "'Failures.ServerHardware={Every:exponential(1y),Repair:3d}' >o; "
-                 "jq -c '[.Nodes, .SqlServer.AvailabilityGroups[0].Replicas | length]' s.json",
-           0, "[3,3]");
+    expect_is(GROUP "--target 'Log in=99.98%' >o; @ assess d.json "
+                    "--forbid architecture --save s.json --set "
+                    "'Failures.ServerHardware={Every:exponential(1y),Repair:3d}' >o; "
+                    "jq -c '[.Nodes, .SqlServer.AvailabilityGroups[0].Replicas | length]' s.json",
+              0, "[3,3]\n");
 }
 
 Test(architectures, a_third_node_of_a_plan_does_not_burden_the_other_cluster)
 {
-    expect(GROUP "--nodes A,B,C --target 'Log in=99%' >o; " COMPARE PARTS
-                 "--forbid failover-licence --forbid hypervisor-ha " TIMES
-                 "select(.id == \"cluster\") | .price]'",
-           0, "[\"23\"]");
+    expect_is(GROUP "--nodes A,B,C --target 'Log in=99%' >o; " COMPARE PARTS
+                    "--forbid failover-licence --forbid hypervisor-ha " TIMES
+                    "select(.id == \"cluster\") | .price]'",
+              0, "[\"23\"]\n");
 }
 
 Test(architectures, a_prohibition_covers_what_the_draft_has_not_bought_yet)
 {
-    expect("@ init design d.json --template xprotect >o; " COMPARE
-           "--forbid sql-licence:Enterprise --forbid failover-licence --forbid hypervisor-ha " TIMES
-           ".id]'",
-           0, "[\"single-server\",\"cluster\"]");
-    expect(COMPARE TWO_WAYS "--target 'Log in=99.96%' --json | jq -r .architectures.choice", 0,
-           "failover-pair");
+    expect_is(
+        "@ init design d.json --template xprotect >o; " COMPARE
+        "--forbid sql-licence:Enterprise --forbid failover-licence --forbid hypervisor-ha " TIMES
+        ".id]'",
+        0, "[\"single-server\",\"cluster\"]\n");
+    expect_is(COMPARE TWO_WAYS "--target 'Log in=99.96%' --json | jq -r .architectures.choice", 0,
+              "failover-pair\n");
 }
 
 #define LEAN                                                                                       \
@@ -114,28 +117,29 @@ Test(architectures, a_prohibition_covers_what_the_draft_has_not_bought_yet)
 
 Test(architectures, a_plan_keeps_only_the_redundancy_that_its_targets_need)
 {
-    expect("@ init design d.json --template xprotect --mirror --target 'Log in=99.97%' >o; " COMPARE
-               LEAN
-           "--json | jq -c '.architectures | [.choice, (.ways[] | select(.present) | .price)]'",
-           0, "[\"cluster\",\"32\"]");
-    expect(ASSESS LEAN "--width 900", 0, "omits parts of your plan");
+    expect_is(
+        "@ init design d.json --template xprotect --mirror --target 'Log in=99.97%' >o; " COMPARE
+            LEAN
+        "--json | jq -c '.architectures | [.choice, (.ways[] | select(.present) | .price)]'",
+        0, "[\"cluster\",\"32\"]\n");
+    expect_has(ASSESS LEAN "--width 900", 0, "omits parts of your plan");
 }
 
 Test(architectures, a_rate_of_other_computers_spares_the_servers_of_a_virtual_draft)
 {
-    expect(
+    expect_is(
         "@ init design d.json --template xprotect --nodes S --hosts 2 --hypervisor-ha >o; " COMPARE
             TWO_WAYS "--set Failures.ComputerHardware.Repair=30d " TIMES
         ".downtimeYear_us < 6 * 3600e6] | unique'",
-        0, "[true]");
+        0, "[true]\n");
 }
 
 Test(architectures, the_migration_has_a_price)
 {
-    expect(SERVER COMPARE TWO_WAYS
-           "--set Assessment.Owned=true --price architecture=5000 --price "
-           "node=9000 --price failover-licence=700 --target 'Log in=99%' " TIMES ".price]'",
-           0, "\"14,700\"");
+    expect_has(SERVER COMPARE TWO_WAYS
+               "--set Assessment.Owned=true --price architecture=5000 --price "
+               "node=9000 --price failover-licence=700 --target 'Log in=99%' " TIMES ".price]'",
+               0, "\"14,700\"");
 }
 
 #define PRICED_PAIR                                                                                \
@@ -143,99 +147,103 @@ Test(architectures, the_migration_has_a_price)
 
 Test(architectures, a_budget_also_pays_for_the_parts_of_a_plan)
 {
-    expect(
+    expect_has(
         "@ init design d.json --template failover-pair --target Recording=99.99% >o; " PRICED_PAIR
         "--budget 100 --width 900",
         0, "9,700 (over budget before any change)");
-    expect(PRICED_PAIR "--budget 12000 " TIMES ".cents <= 1200000] | all'", 0, "true");
-    expect(PRICED_PAIR "--budget 100 --set Assessment.Owned=true " TIMES ".overBudget] | any'", 0,
-           "false");
-    expect("@ init design d.json --force --template failover-pair --cameras 900 >o; " PRICED_PAIR
-           "--budget 100 --price sql-licence=4000 --width 900",
-           0, "even it exceeds the budget of 100");
+    expect_is(PRICED_PAIR "--budget 12000 " TIMES ".cents <= 1200000] | all'", 0, "true\n");
+    expect_is(PRICED_PAIR "--budget 100 --set Assessment.Owned=true " TIMES ".overBudget] | any'",
+              0, "false\n");
+    expect_has(
+        "@ init design d.json --force --template failover-pair --cameras 900 >o; " PRICED_PAIR
+        "--budget 100 --price sql-licence=4000 --width 900",
+        0, "even it exceeds the budget of 100");
 }
 
 Test(architectures, a_budget_rules_out_a_way_and_a_missing_price_does_not_hide_one)
 {
-    expect(SERVER COMPARE MONITORED TWO_WAYS "--budget 14000 --width 200", 0,
-           "15,000 (over budget before any change)");
-    expect(COMPARE TWO_WAYS "--target 'Log in=99.975%' --budget 15000 --width 900", 0,
-           "That leaves 15,000 for its parts without a price: node, failover-licence.");
-    expect(COMPARE TWO_WAYS "--target 'Log in=99.975%' --budget 0", 0, "Stay with one server");
+    expect_has(SERVER COMPARE MONITORED TWO_WAYS "--budget 14000 --width 200", 0,
+               "15,000 (over budget before any change)");
+    expect_has(COMPARE TWO_WAYS "--target 'Log in=99.975%' --budget 15000 --width 900", 0,
+               "That leaves 15,000 for its parts without a price: node, failover-licence.");
+    expect_has(COMPARE TWO_WAYS "--target 'Log in=99.975%' --budget 0", 0, "Stay with one server");
 }
 
 Test(architectures, a_missing_price_of_every_way_does_not_make_the_cheapest_win)
 {
-    expect("@ init design d.json --template xprotect --nodes S --cameras 900 >o; " COMPARE
-           "--target 'Log in=server 5m' --price node=9000 --budget 20000 --json | jq -r "
-           ".architectures.choice",
-           0, "failover-pair");
+    expect_is("@ init design d.json --template xprotect --nodes S --cameras 900 >o; " COMPARE
+              "--target 'Log in=server 5m' --price node=9000 --budget 20000 --json | jq -r "
+              ".architectures.choice",
+              0, "failover-pair\n");
 }
 
 Test(architectures, a_large_system_gets_no_express_edition)
 {
-    expect("@ init design d.json --template xprotect --cameras 2000 >o; " COMPARE TWO_WAYS
-           "--json | jq -c '[.architectures.ways[].edition] | unique'",
-           0, "[\"Standard\"]");
+    expect_is("@ init design d.json --template xprotect --cameras 2000 >o; " COMPARE TWO_WAYS
+              "--json | jq -c '[.architectures.ways[].edition] | unique'",
+              0, "[\"Standard\"]\n");
 }
 
 Test(architectures, a_way_that_does_not_fit_has_a_reason)
 {
-    expect(SERVER COMPARE "--set 'XProtect.Product=XProtect Professional+' --width 900", 0,
-           "Not compared: a cluster with shared storage and a cluster with an availability group, "
-           "because the design lacks a requirement (CHK-XP-PRODUCT");
-    expect(COMPARE
-           "--forbid architecture --report r.html --report r.json --report r.svg --report r.csv",
-           0, "No other architecture could be compared.");
+    expect_has(
+        SERVER COMPARE "--set 'XProtect.Product=XProtect Professional+' --width 900", 0,
+        "Not compared: a cluster with shared storage and a cluster with an availability group, "
+        "because the design lacks a requirement (CHK-XP-PRODUCT");
+    expect_has(
+        COMPARE
+        "--forbid architecture --report r.html --report r.json --report r.svg --report r.csv",
+        0, "No other architecture could be compared.");
 }
 
 Test(architectures, designs_are_saved_and_never_replaced)
 {
-    expect(SERVER COMPARE TWO_WAYS "--save-designs w --report r.md >o; ls w; grep -c 'w/' r.md", 1,
-           "failover-pair.json\nsingle-server.json\n0\n");
-    expect("echo mine >w/single-server.json; " COMPARE "--save-designs w", 2,
-           "would replace w/single-server.json");
-    expect("cat w/single-server.json", 0, "mine\n");
+    expect_is(SERVER COMPARE TWO_WAYS "--save-designs w --report r.md >o; ls w; grep -c 'w/' r.md",
+              1, "failover-pair.json\nsingle-server.json\n0\n");
+    expect_says("echo mine >w/single-server.json; " COMPARE "--save-designs w", 2,
+                "would replace w/single-server.json");
+    expect_is("cat w/single-server.json", 0, "mine\n");
 }
 
 Test(architectures, a_report_does_not_take_the_place_of_a_saved_design)
 {
-    expect(SERVER "mkdir w; " COMPARE "--save-designs w --report ./w/cluster.json", 2,
-           "--report and --save-designs cannot both write");
-    expect("ls w | wc -l", 0, "0\n");
+    expect_says(SERVER "mkdir w; " COMPARE "--save-designs w --report ./w/cluster.json", 2,
+                "--report and --save-designs cannot both write");
+    expect_is("ls w | wc -l", 0, "0\n");
 }
 
 #define GATE "@ compare d.json --architectures --years 20 --jobs 1 --require-targets " TWO_WAYS
 
 Test(architectures, the_exit_status_follows_the_table)
 {
-    expect(SERVER GATE "--target 'Log in=software 470m'", 1, "No architecture meets");
-    expect(GATE "--target 'Log in=99%' --target 'Log in=room 5m'", 4, "is not tested");
-    expect(GATE "--target 'Log in=99%'", 0, "1 of 1");
+    expect_has(SERVER GATE "--target 'Log in=software 470m'", 1, "No architecture meets");
+    expect_says(GATE "--target 'Log in=99%' --target 'Log in=room 5m'", 4, "is not tested");
+    expect_has(GATE "--target 'Log in=99%'", 0, "1 of 1");
 }
 
 Test(architectures, a_split_brain_puts_data_at_risk_in_one_room_too)
 {
-    expect(SERVER COMPARE TWO_WAYS
-           "--json | jq -c '.architectures.ways[1].dataAtRisk | [.fault, .loss_us]'",
-           0, "[\"SplitPair\",86400000000]");
-    expect("@ init design --template xprotect --mirror | @ compare - --architectures --years 4 "
-           "--forbid architecture --json | jq -c '[.architectures.ways[].dataAtRisk.fault]'",
-           0, "[null]");
+    expect_is(SERVER COMPARE TWO_WAYS
+              "--json | jq -c '.architectures.ways[1].dataAtRisk | [.fault, .loss_us]'",
+              0, "[\"SplitPair\",86400000000]\n");
+    expect_is("@ init design --template xprotect --mirror | @ compare - --architectures --years 4 "
+              "--forbid architecture --json | jq -c '[.architectures.ways[].dataAtRisk.fault]'",
+              0, "[null]\n");
 }
 
 Test(architectures, invalid_input_is_refused)
 {
-    expect(CLUSTER COMPARE "d.json", 2, "expected one design, found 2");
-    expect(COMPARE "--with Title=x", 2, "--with cannot be used with --architectures");
-    expect(COMPARE "--forbid architecture:clustre", 2, "architecture:cluster");
-    expect(COMPARE "--set Failures.Defaults=false", 2, "no failure of the design has a rate");
-    expect(COMPARE "--forbid failover-pair", 2, "architecture:failover-pair");
-    expect(COMPARE "--service cluster", 2, "not every architecture has it");
-    expect(COMPARE "--price 'architecture:cluster=EUR 1' --price 'failover-licence=USD 1'", 2,
-           "the same currency");
-    expect("@ compare d.json d.json --price node=1", 2, "--price requires --architectures");
-    expect("@ init design | @ compare - --architectures", 2, "needs a design with an XProtect");
+    expect_says(CLUSTER COMPARE "d.json", 2, "expected one design, found 2");
+    expect_says(COMPARE "--with Title=x", 2, "--with cannot be used with --architectures");
+    expect_says(COMPARE "--forbid architecture:clustre", 2, "architecture:cluster");
+    expect_says(COMPARE "--set Failures.Defaults=false", 2, "no failure of the design has a rate");
+    expect_says(COMPARE "--forbid failover-pair", 2, "architecture:failover-pair");
+    expect_says(COMPARE "--service cluster", 2, "not every architecture has it");
+    expect_says(COMPARE "--price 'architecture:cluster=EUR 1' --price 'failover-licence=USD 1'", 2,
+                "the same currency");
+    expect_says("@ compare d.json d.json --price node=1", 2, "--price requires --architectures");
+    expect_says("@ init design | @ compare - --architectures", 2,
+                "needs a design with an XProtect");
 }
 
 #define FAST  "--target 'Log in=server 270s' "
@@ -243,15 +251,15 @@ Test(architectures, invalid_input_is_refused)
 
 Test(architectures, assess_changes_it_if_nothing_else_meets_a_target)
 {
-    expect(SERVER ASSESS FAST "--save-architecture other.json " OTHER, 0,
-           "[\"out of reach\",\"failover-pair\",\"meets more\",null]");
-    expect("@ assess other.json --years 100 --quiet", 0, "meets");
-    expect(ASSESS FAST "--forbid architecture:failover-pair " OTHER, 0, "\"meets more\"");
-    expect(ASSESS FAST "--forbid failover-licence --forbid shared-storage --json | jq -r "
-                       "'.architecture.purchases[].id'",
-           0, "sql-licence:Enterprise");
-    expect(ASSESS FAST "--forbid architecture --save-architecture none.json --width 200", 1,
-           "none.json was not written");
+    expect_is(SERVER ASSESS FAST "--save-architecture other.json " OTHER, 0,
+              "[\"out of reach\",\"failover-pair\",\"meets more\",null]\n");
+    expect_has("@ assess other.json --years 100 --quiet", 0, "meets");
+    expect_has(ASSESS FAST "--forbid architecture:failover-pair " OTHER, 0, "\"meets more\"");
+    expect_has(ASSESS FAST "--forbid failover-licence --forbid shared-storage --json | jq -r "
+                           "'.architecture.purchases[].id'",
+               0, "sql-licence:Enterprise");
+    expect_has(ASSESS FAST "--forbid architecture --save-architecture none.json --width 200", 1,
+               "none.json was not written");
 }
 
 #define MIRROR_ONLY                                                                                \
@@ -260,54 +268,55 @@ Test(architectures, assess_changes_it_if_nothing_else_meets_a_target)
 
 Test(architectures, assess_names_the_risk_of_a_pair_and_guesses_no_cost)
 {
-    expect(CLUSTER ASSESS "--target 'Log in=99.96%' --width 900 >o; tr -s ' ' <o", 0,
-           "Standard 5 purchases 1 of 1\n Failover pair Express 2 purchases 1 of 1\n");
-    expect("cat o", 0, "A network failure can lose changes by split brain");
+    expect_has(CLUSTER ASSESS "--target 'Log in=99.96%' --width 900 >o; tr -s ' ' <o", 0,
+               "Standard 5 purchases 1 of 1\n Failover pair Express 2 purchases 1 of 1\n");
+    expect_has("cat o", 0, "A network failure can lose changes by split brain");
 }
 
 Test(architectures, assess_changes_it_if_that_is_cheaper)
 {
-    expect(CLUSTER ASSESS MIRROR_ONLY "--price architecture:failover-pair=6000 " OTHER, 0,
-           "[\"reachable\",\"failover-pair\",\"cheaper\",\"EUR 6,000\"]");
-    expect(ASSESS MIRROR_ONLY
-           "--price architecture:failover-pair=6000 --json | jq .architecture.headline",
-           0, "A failover pair costs less.");
-    expect(ASSESS MIRROR_ONLY "--price architecture:failover-pair=6000 --width 900 | grep -A2 "
-                              "'From the present installation' | grep -o 'EUR [0-9,]*'",
-           0, "EUR 18,000\nEUR 6,000\n");
-    expect(ASSESS MIRROR_ONLY "--price architecture:failover-pair=20000 " OTHER, 0,
-           "[\"reachable\",\"availability-group\",\"unpriced\",null]");
+    expect_is(CLUSTER ASSESS MIRROR_ONLY "--price architecture:failover-pair=6000 " OTHER, 0,
+              "[\"reachable\",\"failover-pair\",\"cheaper\",\"EUR 6,000\"]\n");
+    expect_has(ASSESS MIRROR_ONLY
+               "--price architecture:failover-pair=6000 --json | jq .architecture.headline",
+               0, "A failover pair costs less.");
+    expect_is(ASSESS MIRROR_ONLY "--price architecture:failover-pair=6000 --width 900 | grep -A2 "
+                                 "'From the present installation' | grep -o 'EUR [0-9,]*'",
+              0, "EUR 18,000\nEUR 6,000\n");
+    expect_is(ASSESS MIRROR_ONLY "--price architecture:failover-pair=20000 " OTHER, 0,
+              "[\"reachable\",\"availability-group\",\"unpriced\",null]\n");
 }
 
 #define PRICES "--price node=9000 --price shared-storage=20000 --price hypervisor-ha=5000 "
 
 Test(architectures, remedies_cost_what_the_same_parts_of_a_way_do)
 {
-    expect(SERVER ASSESS PRICES "--list --json | jq -r '.changes[] | .id + \" \" + .price'", 0,
-           "virtual-machine 34,000");
-    expect(ASSESS PRICES "--list --width 300 | grep -c 'not used'", 1, "0\n");
-    expect("@ init design v.json --template failover-pair --rooms 2 --hosts 2 >o; @ assess "
-           "v.json " PRICES "--list --json | jq -c '.changes[] | select(.id == \"hypervisor-ha\") "
-           "| [.price, any(.set[]; test(\"Room A\"))]'",
-           0, "[\"25,000\",true]");
+    expect_has(SERVER ASSESS PRICES "--list --json | jq -r '.changes[] | .id + \" \" + .price'", 0,
+               "virtual-machine 34,000");
+    expect_lacks(ASSESS PRICES "--list --width 300", 0, "standby:1", "not used");
+    expect_is("@ init design v.json --template failover-pair --rooms 2 --hosts 2 >o; @ assess "
+              "v.json " PRICES
+              "--list --json | jq -c '.changes[] | select(.id == \"hypervisor-ha\") "
+              "| [.price, any(.set[]; test(\"Room A\"))]'",
+              0, "[\"25,000\",true]\n");
 }
 
 #define PAIR "@ init design d.json --template failover-pair "
 
 Test(architectures, a_pair_in_two_rooms_is_protected_for_a_data_loss_target)
 {
-    expect(PAIR "--rooms 2 --target 'Configuration=data loss 15m' >o; " COMPARE
-                "--forbid architecture --width 900",
-           0, "1 of 1");
-    expect(ASSESS "--forbid architecture --width 900", 1, "split-brain checker ping");
+    expect_has(PAIR "--rooms 2 --target 'Configuration=data loss 15m' >o; " COMPARE
+                    "--forbid architecture --width 900",
+               0, "1 of 1");
+    expect_has(ASSESS "--forbid architecture --width 900", 1, "split-brain checker ping");
 }
 
 Test(architectures, the_present_way_loses_its_external_sql_server_too)
 {
-    expect(PAIR "--sql outside --target 'Log in=server 5m' >o; " COMPARE "--width 900", 0,
-           "Run SQL Server on both nodes of the pair");
-    expect(COMPARE "--forbid pair-sql", 0, "Choose a cluster");
-    expect(COMPARE "--forbid architecture:failover-pair", 2, "present architecture");
+    expect_has(PAIR "--sql outside --target 'Log in=server 5m' >o; " COMPARE "--width 900", 0,
+               "Run SQL Server on both nodes of the pair");
+    expect_has(COMPARE "--forbid pair-sql", 0, "Choose a cluster");
+    expect_says(COMPARE "--forbid architecture:failover-pair", 2, "present architecture");
 }
 
 #define CHANGES_OF(way)                                                                            \
@@ -316,10 +325,10 @@ Test(architectures, the_present_way_loses_its_external_sql_server_too)
 
 Test(architectures, own_changes_are_tried_with_the_least_edition)
 {
-    expect("@ init design d.json --template xprotect >o; " COMPARE
-           "--target 'Log in=99.98%' --forbid mirror --forbid controller "
-           "--try 'Second controller: Storage.Controllers=[A,B]' " CHANGES_OF("cluster"),
-           0, "[\"Standard\",true]");
+    expect_is("@ init design d.json --template xprotect >o; " COMPARE
+              "--target 'Log in=99.98%' --forbid mirror --forbid controller "
+              "--try 'Second controller: Storage.Controllers=[A,B]' " CHANGES_OF("cluster"),
+              0, "[\"Standard\",true]\n");
 }
 
 #define DATABASES "SqlServer.AvailabilityGroups[0].Databases="
@@ -332,80 +341,83 @@ Test(architectures, own_changes_are_tried_with_the_least_edition)
 
 Test(architectures, a_change_that_needs_the_users_edition_is_bought_with_it)
 {
-    expect(GROUP ">o; " BASIC_GROUP REVISED, 0,
-           "[\"Enterprise\",\"sql-licence:Enterprise\",\"ag-database:AG1\",\"15,000\"]");
-    expect(BASIC_GROUP "--width 300", 0, "As designed: The design review finds 2 errors");
-    expect(BASIC_GROUP "--forbid sql-licence:Enterprise " REVISED, 0, "[\"Standard\",\"4,000\"]");
-    expect(BASIC_GROUP "--forbid ag-database --price try:1=100 --try 'All: " DATABASES
-                       "[Surveillance,Surveillance_IDP,SurveillanceLogServerV2]' " REVISED,
-           0, "[\"Enterprise\",\"sql-licence:Enterprise\",\"try:1\",\"15,100\"]");
+    expect_is(GROUP ">o; " BASIC_GROUP REVISED, 0,
+              "[\"Enterprise\",\"sql-licence:Enterprise\",\"ag-database:AG1\",\"15,000\"]\n");
+    expect_has(BASIC_GROUP "--width 300", 0, "As designed: The design review finds 2 errors");
+    expect_is(BASIC_GROUP "--forbid sql-licence:Enterprise " REVISED, 0,
+              "[\"Standard\",\"4,000\"]\n");
+    expect_is(BASIC_GROUP "--forbid ag-database --price try:1=100 --try 'All: " DATABASES
+                          "[Surveillance,Surveillance_IDP,SurveillanceLogServerV2]' " REVISED,
+              0, "[\"Enterprise\",\"sql-licence:Enterprise\",\"try:1\",\"15,100\"]\n");
 }
 
 Test(architectures, a_clustered_instance_in_place_of_express_needs_a_licence)
 {
 #define SQL_CLUSTER "--list --json | jq -c '.changes[] | select(.id == \"sql-cluster\") | .price'"
-    expect("@ init design d.json --template xprotect --sql outside >o; " ASSESS
-           "--set SqlServer.Edition=Express --price sql-cluster=100 "
-           "--price sql-licence:Standard=4000 " SQL_CLUSTER,
-           0, "\"4,100\"");
-    expect(ASSESS "--set SqlServer.Edition=Express --price sql-cluster=100 --list --width 200", 0,
-           "100 + 1 unpriced");
-    expect(COMPARE "--target 'Log in=99.99%' --json | jq -c '.architectures.ways[] | "
-                   "select(.present) | [.edition, any(.improvements[]; .id == \"sql-cluster\")]'",
-           0, "[\"Standard\",true]");
+    expect_is("@ init design d.json --template xprotect --sql outside >o; " ASSESS
+              "--set SqlServer.Edition=Express --price sql-cluster=100 "
+              "--price sql-licence:Standard=4000 " SQL_CLUSTER,
+              0, "\"4,100\"\n");
+    expect_has(ASSESS "--set SqlServer.Edition=Express --price sql-cluster=100 --list --width 200",
+               0, "100 + 1 unpriced");
+    expect_is(COMPARE
+              "--target 'Log in=99.99%' --json | jq -c '.architectures.ways[] | "
+              "select(.present) | [.edition, any(.improvements[]; .id == \"sql-cluster\")]'",
+              0, "[\"Standard\",true]\n");
 }
 
 Test(architectures, the_outage_after_a_server_failure_is_that_of_the_worst_workstation)
 {
 #define OUTAGES "--json | jq '[.architectures.ways[].serverFailure.outage_us]'; "
-    expect("@ init design d.json --template xprotect --sites 2 --control-room A,B >o; { " COMPARE
-               OUTAGES COMPARE "--service 'Log in, Smart Client OPS1' " OUTAGES COMPARE
-           "--service 'Log in, Smart Client OPS2' " OUTAGES
-           "} | jq -sc 'transpose | [all(.[0] == max), any(.[1] != .[2])]'",
-           0, "[true,true]");
+    expect_is("@ init design d.json --template xprotect --sites 2 --control-room A,B >o; { " COMPARE
+                  OUTAGES COMPARE "--service 'Log in, Smart Client OPS1' " OUTAGES COMPARE
+              "--service 'Log in, Smart Client OPS2' " OUTAGES
+              "} | jq -sc 'transpose | [all(.[0] == max), any(.[1] != .[2])]'",
+              0, "[true,true]\n");
 }
 
 Test(architectures, a_missing_price_does_not_favour_the_dearest_way)
 {
-    expect(PAIR "--target 'Log in=server 5m' >o; " COMPARE
-                "--price node=9000 --price sql-licence:Enterprise=30000 --price witness=500 "
-                "--price heartbeat-network=500 --width 900 >s; "
-                "grep -c -e '^Stay with a failover pair' -e 'Get these prices first: .*failover-"
-                "licence' -e 'Virtual server  *0 of 1' s",
-           0, "3\n");
+    expect_is(PAIR "--target 'Log in=server 5m' >o; " COMPARE
+                   "--price node=9000 --price sql-licence:Enterprise=30000 --price witness=500 "
+                   "--price heartbeat-network=500 --width 900 >s; "
+                   "grep -c -e '^Stay with a failover pair' -e 'Get these prices first: .*failover-"
+                   "licence' -e 'Virtual server  *0 of 1' s",
+              0, "3\n");
 }
 
 Test(architectures, a_virtual_machine_in_two_rooms_buys_the_mirror_of_its_way)
 {
-    expect("@ init design d.json --nodes S --rooms 2 >o; " ASSESS PRICES
-           "--price mirror=7000 --list --json | jq -r '.changes[] | .id + \" \" + .price'",
-           0, "virtual-machine 41,000");
-    expect(COMPARE PRICES
-           "--price mirror=7000 --forbid witness --forbid failover-licence "
-           "--target 'Log in=99%' --width 900 >s; "
-           "grep -c -e '^  Virtual server .* 41,000' -e 'second server is in Room B' s",
-           0, "2\n");
-    expect(ASSESS "--forbid mirror --list --json | jq -r '.changes[] | .id + \" \" + .excluded'", 0,
-           "virtual-machine forbidden");
+    expect_has("@ init design d.json --nodes S --rooms 2 >o; " ASSESS PRICES
+               "--price mirror=7000 --list --json | jq -r '.changes[] | .id + \" \" + .price'",
+               0, "virtual-machine 41,000");
+    expect_is(COMPARE PRICES
+              "--price mirror=7000 --forbid witness --forbid failover-licence "
+              "--target 'Log in=99%' --width 900 >s; "
+              "grep -c -e '^  Virtual server .* 41,000' -e 'second server is in Room B' s",
+              0, "2\n");
+    expect_has(ASSESS
+               "--forbid mirror --list --json | jq -r '.changes[] | .id + \" \" + .excluded'",
+               0, "virtual-machine forbidden");
 }
 
 Test(architectures, the_list_of_changes_has_the_parts_of_all_ways)
 {
-    expect(SERVER ASSESS "--list --json | jq -c '[.architectureParts[].priceKey][-3:]'", 0,
-           "[\"failover-licence\",\"sql-licence:Standard\",\"sql-licence:Enterprise\"]");
-    expect("@ init design | @ assess - --list --json | jq -c .architectureParts", 0, "[]");
+    expect_is(SERVER ASSESS "--list --json | jq -c '[.architectureParts[].priceKey][-3:]'", 0,
+              "[\"failover-licence\",\"sql-licence:Standard\",\"sql-licence:Enterprise\"]\n");
+    expect_is("@ init design | @ assess - --list --json | jq -c .architectureParts", 0, "[]\n");
 }
 
 Test(architectures, a_third_node_has_its_price)
 {
-    expect("@ init design d.json --template xprotect --nodes A,B,C >o; " COMPARE
-           "--forbid architecture --price node=1000 --width 900",
-           0, "2,000 + 3 unpriced");
+    expect_has("@ init design d.json --template xprotect --nodes A,B,C >o; " COMPARE
+               "--forbid architecture --price node=1000 --width 900",
+               0, "2,000 + 3 unpriced");
 }
 
 Test(architectures, no_way_helps_operators_who_fail_with_their_room)
 {
-    expect(
+    expect_is(
         PAIR
         "--rooms 2 --control-room B --target 'Log in=room 10m' >o; " COMPARE TWO_WAYS
         "--width 900 | grep -o -e 'Still missed' -e 'operators work in Room B' | xargs echo said:",
@@ -414,60 +426,63 @@ Test(architectures, no_way_helps_operators_who_fail_with_their_room)
 
 Test(architectures, a_pair_gets_its_checker_in_the_room_of_the_operators)
 {
-    expect(PAIR "--rooms 2 --control-room B --target 'Log in=room 10m' --target "
-                "'Configuration=data loss 1h' >o; " COMPARE
-                "--forbid architecture --save-designs w",
-           0, "1 of 2");
-    expect("jq -r '.ManagementServerFailover.SplitBrainChecker as $c | .Computers[] | select(.Name "
-           "== $c) | .FaultDomain' w/failover-pair.json",
-           0, "Room B\n");
+    expect_has(PAIR "--rooms 2 --control-room B --target 'Log in=room 10m' --target "
+                    "'Configuration=data loss 1h' >o; " COMPARE
+                    "--forbid architecture --save-designs w",
+               0, "1 of 2");
+    expect_is(
+        "jq -r '.ManagementServerFailover.SplitBrainChecker as $c | .Computers[] | select(.Name "
+        "== $c) | .FaultDomain' w/failover-pair.json",
+        0, "Room B\n");
 }
 
 Test(architectures, the_table_of_targets_breaks_no_word)
 {
-    expect(SERVER COMPARE TWO_WAYS
-           "--target 'Log in=99.9%' --target 'Configuration=data loss 1h' --details --width 80 "
-           "| grep -A1 '^  Configuration ' | grep -o '^  (data loss 1 h)'",
-           0, "(data loss 1 h)");
+    expect_has(SERVER COMPARE TWO_WAYS
+               "--target 'Log in=99.9%' --target 'Configuration=data loss 1h' --details --width 80 "
+               "| grep -A1 '^  Configuration ' | grep -o '^  (data loss 1 h)'",
+               0, "(data loss 1 h)");
 }
 
 Test(architectures, one_of_two_control_rooms_survives_the_loss_of_a_room)
 {
-    expect(PAIR "--rooms 2 --control-room A,B --target 'Log in=room 10m' >o; " COMPARE
-                "--forbid architecture --width 900",
-           0, "1 of 1");
+    expect_has(PAIR "--rooms 2 --control-room A,B --target 'Log in=room 10m' >o; " COMPARE
+                    "--forbid architecture --width 900",
+               0, "1 of 1");
 }
 
 #define LOSS "--target 'Configuration=data loss 1h' "
 #define CHECKERS                                                                                   \
-    "--forbid architecture --width 900 | grep -cE '^  (Changes)?   *[A-Z].*split-brain checker'"
+    "--forbid architecture --width 900 >o; grep -cE '^  (Changes)?   *[A-Z].*split-brain "         \
+    "checker' o; test -s o"
 
 Test(architectures, a_pair_gets_a_checker_only_if_it_then_misses_fewer_limits)
 {
-    expect(PAIR "--racks 2 " LOSS ">o; " COMPARE CHECKERS, 0, "1\n");
-    expect("rm d.json; " PAIR "--rooms 2 --target 'Log in=room 10m' " LOSS ">o; " COMPARE CHECKERS,
-           1, "0\n");
+    expect_is(PAIR "--racks 2 " LOSS ">o; " COMPARE CHECKERS, 0, "1\n");
+    expect_is("rm d.json; " PAIR "--rooms 2 --target 'Log in=room 10m' " LOSS
+              ">o; " COMPARE CHECKERS,
+              0, "0\n");
 }
 
 /* Only the virtual server needs monitoring for this target. It must not win cases by that. */
 Test(architectures, equals_contend_with_the_same_free_settings)
 {
-    expect(SERVER COMPARE "--target 'Log in=99.968%' --price architecture:failover-pair=5000 "
-                          "--price architecture:virtual-server=6000 --price mirror=500 --price "
-                          "controller=500 --json | "
-                          "jq -c '.architectures | [.choice, .chance > 0.95]'",
-           0, "[\"failover-pair\",true]");
+    expect_is(SERVER COMPARE "--target 'Log in=99.968%' --price architecture:failover-pair=5000 "
+                             "--price architecture:virtual-server=6000 --price mirror=500 --price "
+                             "controller=500 --json | "
+                             "jq -c '.architectures | [.choice, .chance > 0.95]'",
+              0, "[\"failover-pair\",true]\n");
 }
 
-#define OWN_DISKS                                                                                  \
-    "--width 900 | grep -c 'Availability group: The servers must leave the shared data'"
+#define OWN_DISKS "Availability group: The servers must leave the shared data"
 
 Test(architectures, a_way_that_leaves_the_shared_datastore_says_so)
 {
-    expect("@ init design d.json --template xprotect --hosts 2 --hypervisor-ha --storage iscsi "
-           "--target 'Log in=5m' >o; " COMPARE OWN_DISKS,
-           0, "1\n");
-    expect("rm d.json; " CLUSTER COMPARE "--target 'Log in=5m' " OWN_DISKS, 1, "0\n");
+    expect_has("@ init design d.json --template xprotect --hosts 2 --hypervisor-ha --storage iscsi "
+               "--target 'Log in=5m' >o; " COMPARE "--width 900",
+               0, OWN_DISKS);
+    expect_lacks("rm d.json; " CLUSTER COMPARE "--target 'Log in=5m' --width 900", 0,
+                 "Availability group", OWN_DISKS);
 }
 
 #define PAIR_BUYS                                                                                  \
@@ -476,27 +491,28 @@ Test(architectures, a_way_that_leaves_the_shared_datastore_says_so)
 
 Test(architectures, servers_that_leave_a_datastore_buy_disks_or_hardware)
 {
-    expect("@ init design d.json --template xprotect --hosts 2 --hypervisor-ha --storage iscsi "
-           "--target 'Log in=5m' >o; " COMPARE PAIR_BUYS,
-           0, "[\"local-disks:2\",\"failover-licence\",\"architecture:failover-pair\"]");
-    expect(COMPARE "--set 'Computers[BACKUP1].FaultDomain=HOST1' " PAIR_BUYS, 0,
-           "[\"node:2\",\"failover-licence\",\"architecture:failover-pair\"]");
-    expect("rm d.json; " CLUSTER COMPARE "--target 'Log in=5m' " PAIR_BUYS, 0,
-           "[\"failover-licence\",\"architecture:failover-pair\"]");
+    expect_is("@ init design d.json --template xprotect --hosts 2 --hypervisor-ha --storage iscsi "
+              "--target 'Log in=5m' >o; " COMPARE PAIR_BUYS,
+              0, "[\"local-disks:2\",\"failover-licence\",\"architecture:failover-pair\"]\n");
+    expect_is(COMPARE "--set 'Computers[BACKUP1].FaultDomain=HOST1' " PAIR_BUYS, 0,
+              "[\"node:2\",\"failover-licence\",\"architecture:failover-pair\"]\n");
+    expect_is("rm d.json; " CLUSTER COMPARE "--target 'Log in=5m' " PAIR_BUYS, 0,
+              "[\"failover-licence\",\"architecture:failover-pair\"]\n");
 }
 
 Test(architectures, a_choice_with_more_downtime_names_its_reason)
 {
-    expect("@ init design d.json --template xprotect --sites 2 --routes 2 --control-room A,B "
-           "--target 'Log in=2m' >o; " COMPARE "--width 900",
-           0, "This one misses after the fewest types of failure.");
+    expect_has("@ init design d.json --template xprotect --sites 2 --routes 2 --control-room A,B "
+               "--target 'Log in=2m' >o; " COMPARE "--width 900",
+               0, "This one misses after the fewest types of failure.");
 }
 
 Test(architectures, assess_points_to_those_that_exceed_the_budget)
 {
-    expect(SERVER ASSESS "--target 'Log in=4h' --budget 8000 --price architecture=50000 --price "
-                         "node=9000 --price hypervisor-ha=7000 --width 900",
-           1, "Other architectures may do more for the money");
+    expect_has(SERVER ASSESS
+               "--target 'Log in=4h' --budget 8000 --price architecture=50000 --price "
+               "node=9000 --price hypervisor-ha=7000 --width 900",
+               1, "Other architectures may do more for the money");
 }
 
 #define OWNED_PAIR                                                                                 \
@@ -506,31 +522,34 @@ Test(architectures, assess_points_to_those_that_exceed_the_budget)
 
 Test(architectures, the_price_that_is_asked_for_adds_to_those_of_the_parts)
 {
-    expect(SERVER OWNED_PAIR, 0, "That leaves 5,000 for its parts without a price: architecture.");
-    expect(OWNED_PAIR "--price architecture:failover-pair=4000", 0,
-           "Server, failover licence, at one price for the whole architecture (4,000)\n");
+    expect_has(SERVER OWNED_PAIR, 0,
+               "That leaves 5,000 for its parts without a price: architecture.");
+    expect_has(OWNED_PAIR "--price architecture:failover-pair=4000", 0,
+               "Server, failover licence, at one price for the whole architecture (4,000)\n");
 }
 
 Test(architectures, a_choice_that_leaves_recording_unprotected_says_so_in_its_reason)
 {
-    expect("@ init design d.json --template xprotect --nodes S --recording-servers 2 --target 'Log "
-           "in=99.9%' --target 'Recording=server 5m' >o; " COMPARE
-           "--forbid standby --forbid hot-standby --width 900",
-           0, "1 of the 2 targets (only recording falls short)");
+    expect_has(
+        "@ init design d.json --template xprotect --nodes S --recording-servers 2 --target 'Log "
+        "in=99.9%' --target 'Recording=server 5m' >o; " COMPARE
+        "--forbid standby --forbid hot-standby --width 900",
+        0, "1 of the 2 targets (only recording falls short)");
 }
 
 Test(architectures, a_virtual_machine_for_an_owned_server_costs_the_migration_too)
 {
-    expect(SERVER ASSESS "--set Assessment.Owned=true --target 'Log in=server 30m' --forbid "
-                         "architecture:failover-pair --forbid witness --price node=1000 --price "
-                         "shared-storage=200 --price hypervisor-ha=30 --price architecture=4 "
-                         "--width 900 | grep -o 'with high availability  .*1,23.$'",
-           0, "1,234\n");
+    expect_has(SERVER ASSESS
+               "--set Assessment.Owned=true --target 'Log in=server 30m' --forbid "
+               "architecture:failover-pair --forbid witness --price node=1000 --price "
+               "shared-storage=200 --price hypervisor-ha=30 --price architecture=4 "
+               "--width 900 | grep -o 'with high availability  .*1,23.$'",
+               0, "1,234\n");
 }
 
 Test(architectures, a_document_names_missing_prices_by_title)
 {
-    expect(SERVER COMPARE TWO_WAYS "--target 'Log in=99.975%' --budget 15000 --report r.md >o; "
-                                   "grep -o 'parts without a price: [^.]*' r.md",
-           0, "parts without a price: server; failover licence\n");
+    expect_is(SERVER COMPARE TWO_WAYS "--target 'Log in=99.975%' --budget 15000 --report r.md >o; "
+                                      "grep -o 'parts without a price: [^.]*' r.md",
+              0, "parts without a price: server; failover licence\n");
 }

@@ -158,6 +158,7 @@ Test(cli, a_stored_trace_is_judged_the_same_from_a_file_and_from_standard_input)
     struct outcome *input = shell("cat " TRACE " | @ judge - --details");
     cr_expect_eq(file->status, 1, "%d", file->status);
     cr_expect_eq(input->status, 1);
+    cr_expect_str_not_empty(file->out);
     cr_expect_str_eq(file->out, input->out);
     cr_expect_str_eq(file->err, "");
     cr_expect_null(strchr(file->out, '\033'));
@@ -235,8 +236,9 @@ Test(cli, the_examples_in_the_help_work)
                 char line[512];
                 (void)snprintf(line, sizeof line, "@%s", *at + strlen("clustersim"));
                 struct outcome *outcome = shell(line);
-                cr_expect(outcome->status <= 1 && outcome->err[0] == '\0', "%s: %d %s", *at,
-                          outcome->status, outcome->err);
+                cr_expect(outcome->status <= 1 && outcome->out[0] != '\0' &&
+                              outcome->err[0] == '\0',
+                          "%s: %d %s", *at, outcome->status, outcome->err);
                 free(outcome);
                 tried++;
             }

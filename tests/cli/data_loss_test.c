@@ -19,106 +19,101 @@
 #define NO_RISK    " >o 2>&1 && ! grep 'is destroyed' o && cat o"
 #define MET        "The target is met."
 
-static void expect(const char *command, int status, const char *text)
-{
-    struct outcome *outcome = shell(command);
-    cr_expect_eq(outcome->status, status, "%s: %d %s", command, outcome->status, outcome->err);
-    cr_expect(strstr(outcome->out, text) != NULL || strstr(outcome->err, text) != NULL,
-              "%s lacks \"%s\": %s%s", command, text, outcome->out, outcome->err);
-    free(outcome);
-}
-
 Test(data_loss, backups_are_lost_with_their_disk_or_storage)
 {
-    expect(DESIGN("", ON("s")) RUN "--fault 'FailDisk Data'", 1, ALL_LOST);
-    expect(RUN "--fault 'DamageDatabase AppData'", 0, MET);
-    expect(RUN "--fault 'FailDisk Data' --fault 'RepairDisk Data at 20m'", 0, MET);
-    expect(DESIGN("", ON("T")) RUN "--fault 'FailDisk Data'", 0, MET);
-    expect(RUN "--fault FailStorage", 1, ALL_LOST);
-    expect(RUN "--fault 'FailDisk Log' --fault 'FailDisk Data at 20m'", 1, ALL_LOST);
+    expect_has(DESIGN("", ON("s")) RUN "--fault 'FailDisk Data'", 1, ALL_LOST);
+    expect_has(RUN "--fault 'DamageDatabase AppData'", 0, MET);
+    expect_has(RUN "--fault 'FailDisk Data' --fault 'RepairDisk Data at 20m'", 0, MET);
+    expect_has(DESIGN("", ON("T")) RUN "--fault 'FailDisk Data'", 0, MET);
+    expect_has(RUN "--fault FailStorage", 1, ALL_LOST);
+    expect_has(RUN "--fault 'FailDisk Log' --fault 'FailDisk Data at 20m'", 1, ALL_LOST);
 }
 
 Test(data_loss, a_room_without_power_loses_no_data_but_puts_its_backups_at_risk)
 {
 #define IN(room) "(.Computers[] | select(.Name == \"BACKUP1\")).FaultDomain = \"Room " room "\""
-    expect(DESIGN("--rooms 2 --no-mirror", IN("A")) RUN "--fault 'FailDomain Room A'", 0, AT_RISK);
-    expect(RUN "--fault 'FailDomain Room A' --fault 'RepairDomain Room A at 20m'" NO_RISK, 0, MET);
-    expect(DESIGN("--rooms 2 --no-mirror", IN("B")) RUN "--fault 'FailDomain Room A'" NO_RISK, 0,
-           MET);
-    expect(DESIGN("--rooms 2", IN("A")) RUN "--fault 'FailDomain Room A'" NO_RISK, 0, MET);
-    expect(RUN "--fault 'FailDomain Room A' --fault 'FailDomain Room B at 20m'", 0, AT_RISK);
+    expect_has(DESIGN("--rooms 2 --no-mirror", IN("A")) RUN "--fault 'FailDomain Room A'", 0,
+               AT_RISK);
+    expect_has(RUN "--fault 'FailDomain Room A' --fault 'RepairDomain Room A at 20m'" NO_RISK, 0,
+               MET);
+    expect_has(DESIGN("--rooms 2 --no-mirror", IN("B")) RUN "--fault 'FailDomain Room A'" NO_RISK,
+               0, MET);
+    expect_has(DESIGN("--rooms 2", IN("A")) RUN "--fault 'FailDomain Room A'" NO_RISK, 0, MET);
+    expect_has(RUN "--fault 'FailDomain Room A' --fault 'FailDomain Room B at 20m'", 0, AT_RISK);
 }
 
 Test(data_loss, a_place_that_is_not_described_is_said_to_be_assumed)
 {
 #define NOWHERE "del(.SqlServer.Databases[].BackupTarget, .SqlServer.Directories)"
-    expect(DESIGN("", NOWHERE) RUN "--fault FailStorage", 0, "they are assumed to survive");
+    expect_has(DESIGN("", NOWHERE) RUN "--fault FailStorage", 0, "they are assumed to survive");
 }
 
 /* Disk 1/50, file system 1/1000 and storage 1/300 a year; without backups also corruption 1/100. */
 Test(data_loss, a_campaign_counts_what_no_backup_brings_back)
 {
-    expect(DESIGN("", ON("S")) CAMPAIGN, 1, "once in 41 years");
-    expect(DESIGN("", NO_BACKUPS) CAMPAIGN, 1, "once in 29 years");
-    expect(DESIGN("", ".") CAMPAIGN, 0, "never lost more");
+    expect_has(DESIGN("", ON("S")) CAMPAIGN, 1, "once in 41 years");
+    expect_has(DESIGN("", NO_BACKUPS) CAMPAIGN, 1, "once in 29 years");
+    expect_has(DESIGN("", ".") CAMPAIGN, 0, "never lost more");
 }
 
 Test(data_loss, what_nothing_in_a_campaign_tests_is_not_met)
 {
 #define NEVER(kind) ".Failures." kind ".Every = \"never\""
-    expect(DESIGN("", "del(.SqlServer.Databases[].BackupInterval)") CAMPAIGN, 4,
-           "not tested: the design gives no BackupInterval");
-    expect(DESIGN("", NEVER("DiskFailure") "|" NEVER("StorageFailure") "|" NEVER(
-                          "VolumeDamage") "|" NEVER("DatabaseDamage")) CAMPAIGN,
-           4, "not tested: no failure that loses data has a rate");
+    expect_has(DESIGN("", "del(.SqlServer.Databases[].BackupInterval)") CAMPAIGN, 4,
+               "not tested: the design gives no BackupInterval");
+    expect_has(DESIGN("", NEVER("DiskFailure") "|" NEVER("StorageFailure") "|" NEVER(
+                              "VolumeDamage") "|" NEVER("DatabaseDamage")) CAMPAIGN,
+               4, "not tested: no failure that loses data has a rate");
 }
 
 Test(data_loss, compare_does_not_choose_the_design_without_backups)
 {
-    expect(DESIGN("", NO_BACKUPS) "mv d.json none.json && " DESIGN(
-               "", ".") "@ compare d.json none.json --years 20 --jobs 1 --width 200",
-           0, "Choose design A");
+    expect_has(DESIGN("", NO_BACKUPS) "mv d.json none.json && " DESIGN(
+                   "", ".") "@ compare d.json none.json --years 20 --jobs 1 --width 200",
+               0, "Choose design A");
 }
 
 Test(data_loss, weak_points_judges_it)
 {
 #define WEAK "@ weak-points d.json --single-only --jobs 1 --width 200 --require-targets"
-    expect(DESIGN("", ON("S")) WEAK, 1, "SQL Server can lose all data");
-    expect(DESIGN("", ".") WEAK, 0, "loses at most 15 min of data after a single");
+    expect_has(DESIGN("", ON("S")) WEAK, 1, "SQL Server can lose all data");
+    expect_has(DESIGN("", ".") WEAK, 0, "loses at most 15 min of data after a single");
 }
 
 Test(data_loss, weak_points_names_the_rows_that_lose_footage)
 {
-    expect("@ init design d.json --template xprotect --recording-servers 2 --target "
-           "'Recording=data loss 0s' >o; @ weak-points d.json --single-only --width 900 | "
-           "grep -c 'Data loss target missed.* See no. [0-9]'",
-           0, "1\n");
+    expect_is("@ init design d.json --template xprotect --recording-servers 2 --target "
+              "'Recording=data loss 0s' >o; @ weak-points d.json --single-only --width 900 | "
+              "grep -c 'Data loss target missed.* See no. [0-9]'",
+              0, "1\n");
 }
 
 Test(data_loss, no_advice_promises_a_target_that_it_meets_only_by_luck)
 {
-    expect("@ init design d.json --template failover-pair --recording-servers 8 --hot-standbys 4 "
-           "--target 'Recording=data loss 30s after a server failure' >o; "
-           "@ run d.json --fault 'PowerLoss REC6' --runs 3 --width 900",
-           1, "Recommendation: Give each recording server a hot standby");
-    expect("@ weak-points d.json --single-only --width 900", 1,
-           "Add another failover recording server. A target stays missed.");
-    expect("@ campaign d.json --years 200 --report r.md >o; grep -A1 'Add another failover' r.md",
-           0, "No further target is met.");
-    expect("cat o", 0, "at what cost: clustersim assess");
+    expect_has(
+        "@ init design d.json --template failover-pair --recording-servers 8 --hot-standbys 4 "
+        "--target 'Recording=data loss 30s after a server failure' >o; "
+        "@ run d.json --fault 'PowerLoss REC6' --runs 3 --width 900",
+        1, "Recommendation: Give each recording server a hot standby");
+    expect_has("@ weak-points d.json --single-only --width 900", 1,
+               "Add another failover recording server. A target stays missed.");
+    expect_has(
+        "@ campaign d.json --years 200 --report r.md >o; grep -A1 'Add another failover' r.md", 0,
+        "No further target is met.");
+    expect_has("cat o", 0, "at what cost: clustersim assess");
 }
 
 Test(data_loss, a_met_target_says_what_it_assumes_about_the_backups)
 {
-    expect(DESIGN("", ".") WEAK, 0, "does not say in which site");
-    expect("@ assess d.json --years 1 --jobs 1 --width 200", 0, "does not say in which site");
-    expect(DESIGN("", ".SqlServer.Databases[].BackupTarget = \"\\\\\\\\FAR\\\\SQL\"") WEAK, 0,
-           "does not describe their place");
+    expect_has(DESIGN("", ".") WEAK, 0, "does not say in which site");
+    expect_has("@ assess d.json --years 1 --jobs 1 --width 200", 0, "does not say in which site");
+    expect_has(DESIGN("", ".SqlServer.Databases[].BackupTarget = \"\\\\\\\\FAR\\\\SQL\"") WEAK, 0,
+               "does not describe their place");
 }
 
 Test(data_loss, a_place_for_backups_that_does_not_exist_is_a_purchase)
 {
-    expect(
+    expect_has(
         DESIGN(
             "",
             ON("S") " | del(.Computers, .SqlServer.Directories)") "@ assess d.json --list --json | "
@@ -131,5 +126,5 @@ Test(data_loss, a_place_for_backups_that_does_not_exist_is_a_purchase)
 Test(data_loss, assess_moves_the_backups)
 {
 #define ASSESS "@ assess d.json --jobs 1 --width 200"
-    expect(DESIGN("", ON("S")) ASSESS, 1, "Keep the backups on BACKUP1");
+    expect_has(DESIGN("", ON("S")) ASSESS, 1, "Keep the backups on BACKUP1");
 }

@@ -20,54 +20,49 @@
     "[ \"${c%% *}\" = run ] && f='--fault=PowerLoss " node "' || f=--quiet; "                      \
     "@ $c d.json \"$f\" --target \"$1\" --require-targets >o; printf $?; done; echo; }; "
 
-static void expect(const char *command, const char *out)
-{
-    struct outcome *outcome = shell(command);
-    cr_expect_str_eq(outcome->out, out, "%s\nprints\n%s%s", command, outcome->out, outcome->err);
-    free(outcome);
-}
-
 Test(database_targets, recovery_counts_for_the_role_and_the_database)
 {
-    expect(SLOW JUDGE("N1") "judge 'SQL Server=server 5m'; judge 'AppData=server 5m'; "
-                            "judge 'database AppData=server 30d'",
-           "111\n111\n000\n");
+    expect_is(SLOW JUDGE("N1") "judge 'SQL Server=server 5m'; judge 'AppData=server 5m'; "
+                               "judge 'database AppData=server 30d'",
+              0, "111\n111\n000\n");
 }
 
 Test(database_targets, refused_writes_count_with_and_without_xprotect)
 {
-    expect(STRICT("sql") JUDGE("N2") "judge 'SQL Server=server 5m'", "111\n");
-    expect(STRICT("xprotect")
-               JUDGE("N2") "judge 'SQL Server=server 5m'; judge 'Surveillance=server 5m'",
-           "111\n111\n");
+    expect_is(STRICT("sql") JUDGE("N2") "judge 'SQL Server=server 5m'", 0, "111\n");
+    expect_is(STRICT("xprotect")
+                  JUDGE("N2") "judge 'SQL Server=server 5m'; judge 'Surveillance=server 5m'",
+              0, "111\n111\n");
 }
 
 Test(database_targets, a_missing_login_counts)
 {
-    expect("@ init design o.json --template sql --sql availability-group >o; "
-           "jq '.SqlServer.AvailabilityGroups[0].Replicas[1].HasLogins = false' o.json "
-           ">d.json; " JUDGE("N1") "judge 'SQL Server=server 5m'; judge 'AppData=server 5m'",
-           "111\n111\n");
-    expect(
+    expect_is("@ init design o.json --template sql --sql availability-group >o; "
+              "jq '.SqlServer.AvailabilityGroups[0].Replicas[1].HasLogins = false' o.json "
+              ">d.json; " JUDGE("N1") "judge 'SQL Server=server 5m'; judge 'AppData=server 5m'",
+              0, "111\n111\n");
+    expect_is(
         "@ run o.json --runs 1 --fault 'RemoveLogin N1' | grep -o 'AppData is still unavailable'",
-        "AppData is still unavailable\n");
+        0, "AppData is still unavailable\n");
 }
 
 Test(database_targets, the_listener_and_tempdb_count)
 {
-    expect("try() { for limit in 5m 1d; do @ run \"" CS_SOURCE_DIR "/scenarios/$1.json\" --runs 1 "
-           "--target $2=$limit >o; [ $? = 1 ] && echo $limit; done; }; "
-           "try sql-replicas/ag-login-timeout Surveillance; "
-           "try sql-replicas/ag-basic-groups-apart IDP; try services/sql-local-tempdb master",
-           "5m\n5m\n5m\n");
+    expect_is("try() { for limit in 5m 1d; do @ run \"" CS_SOURCE_DIR
+              "/scenarios/$1.json\" --runs 1 "
+              "--target $2=$limit >o; [ $? = 1 ] && echo $limit; done; }; "
+              "try sql-replicas/ag-login-timeout Surveillance; "
+              "try sql-replicas/ag-basic-groups-apart IDP; try services/sql-local-tempdb master",
+              1, "5m\n5m\n5m\n");
 }
 
 Test(database_targets, a_new_scenario_expects_the_database_apart_from_its_group)
 {
-    expect(SLOW
-           "@ init scenario s.json --design d.json >o; @ run s.json --runs 1 >o; echo $?; "
-           "jq '.expect |= map(select(.group))' s.json >g.json; @ run g.json --runs 1 >o; echo $?",
-           "1\n0\n");
+    expect_is(
+        SLOW
+        "@ init scenario s.json --design d.json >o; @ run s.json --runs 1 >o; echo $?; "
+        "jq '.expect |= map(select(.group))' s.json >g.json; @ run g.json --runs 1 >o; echo $?",
+        0, "1\n0\n");
 }
 
 Test(database_targets, xprotect_does_not_hide_other_databases_and_roles)
@@ -85,10 +80,10 @@ Test(database_targets, xprotect_does_not_hide_other_databases_and_roles)
 
 Test(database_targets, a_server_that_nobody_reaches_serves_no_database)
 {
-    expect("@ init design d.json --template xprotect --sql outside >o; for m in SQL1 N2; do "
-           "@ run d.json --runs 1 --fault \"PullCable $m Public\" --target Surveillance=1m "
-           ">o; echo $?; done",
-           "1\n0\n");
+    expect_is("@ init design d.json --template xprotect --sql outside >o; for m in SQL1 N2; do "
+              "@ run d.json --runs 1 --fault \"PullCable $m Public\" --target Surveillance=1m "
+              ">o; echo $?; done",
+              0, "1\n0\n");
 }
 
 /* Prints the harms to data and recordings of a run with one or two faults. */
@@ -98,18 +93,19 @@ Test(database_targets, a_server_that_nobody_reaches_serves_no_database)
 
 Test(database_targets, failed_storage_harms_its_data_without_a_target)
 {
-    expect(HARMS "@ init design d.json --template xprotect >o; harms 'FailDisk Data'; "
-                 "harms 'FailDisk Data' 'RepairDisk Data after 5m'; harms 'FailDisk Witness'; "
-                 "harms 'FailVideoStorage Recording Server REC1'; "
-                 "@ init design d.json --force --template sql --sql availability-group >o; "
-                 "harms 'FailReplicaDisk N1'; harms 'FailReplicaDisk N1' 'FailReplicaDisk N2'",
-           "[\"recent-data\"]\n[]\n[]\n[\"earlier-recordings\"]\n[]\n[\"recent-data\"]\n");
+    expect_is(HARMS "@ init design d.json --template xprotect >o; harms 'FailDisk Data'; "
+                    "harms 'FailDisk Data' 'RepairDisk Data after 5m'; harms 'FailDisk Witness'; "
+                    "harms 'FailVideoStorage Recording Server REC1'; "
+                    "@ init design d.json --force --template sql --sql availability-group >o; "
+                    "harms 'FailReplicaDisk N1'; harms 'FailReplicaDisk N1' 'FailReplicaDisk N2'",
+              0, "[\"recent-data\"]\n[]\n[]\n[\"earlier-recordings\"]\n[]\n[\"recent-data\"]\n");
 }
 
 Test(database_targets, assess_can_require_every_target)
 {
-    expect("@ init design d.json --template failover-pair >o; for o in --quiet --require-targets; "
-           "do @ assess d.json --years 2 --forbid architecture --target Surveillance=50% "
-           "--target 'Cluster Group=1m' $o >o; echo $?; done",
-           "0\n4\n");
+    expect_is(
+        "@ init design d.json --template failover-pair >o; for o in --quiet --require-targets; "
+        "do @ assess d.json --years 2 --forbid architecture --target Surveillance=50% "
+        "--target 'Cluster Group=1m' $o >o; echo $?; done",
+        0, "0\n4\n");
 }

@@ -10,14 +10,6 @@ enum { MET = 0, MISSED = 1, NOT_TESTED = 4 };
 
 #define ROOMS "@ init design d.json --template xprotect --rooms 2 --hosts 2 --force >/dev/null && "
 
-static void expect_status(const char *command, int status)
-{
-    struct outcome *outcome = shell(command);
-    cr_expect_eq(outcome->status, status, "%s: %d %s%s", command, outcome->status, outcome->out,
-                 outcome->err);
-    free(outcome);
-}
-
 static void expect_run(const char *fault, const char *limits, int status)
 {
     char command[512];

@@ -80,9 +80,9 @@ Test(first_suite, a_thousand_failures_fit)
     expect_screen_within(WITH_LONG_SENTENCES, outcome->out, 1, "a thousand failures");
     free(outcome);
     for (size_t i = 0; i < CS_LEN(texts); i++) {
-        expect("cat o", 0, texts[i]);
+        expect_has("cat o", 0, texts[i]);
     }
-    expect("$(tail -1 o | sed 's,clustersim,@,') >/dev/null", 1, "");
+    expect_status("$(tail -1 o | sed 's,clustersim,@,') >/dev/null", 1);
     /* One scenario with many random seeds is one item. */
     free(shell("mkdir ci; echo '{\"scenarios\":[\"../all/f1.json\"],\"seeds\":100}' >ci/s.json"));
     measure_one("@ test ci",
@@ -134,7 +134,7 @@ Test(first_suite, a_review_begins_with_what_costs_most_availability)
         "\n  Not shown: 1 warning and 8 recommendations\n"};
     cr_expect_eq(measure(LIBRARY NAMED "@ check scenarios/availability/guide.json"), 1);
     for (size_t i = 0; i < CS_LEN(texts); i++) {
-        expect(LIBRARY "@ check scenarios/availability/guide.json", 0, texts[i]);
+        expect_has(LIBRARY "@ check scenarios/availability/guide.json", 0, texts[i]);
     }
 }
 
@@ -162,13 +162,14 @@ Test(first_suite, a_name_needs_its_type_only_where_it_has_several)
 {
     measure_one(LIBRARY "@ explain scenarios/xprotect/xp-owner-power-loss.json Cluster1=Down",
                 "Node Cluster1 is Down from 00:10:21. ");
-    expect(LIBRARY
-           "@ explain scenarios/xprotect/xp-owner-power-loss.json 'Milestone XProtect Management "
-           "Server=Online'",
-           2,
-           "clustersim: Milestone XProtect Management Server has more than one meaning: use "
-           "group/Milestone XProtect Management Server or resource/Milestone XProtect Management "
-           "Server\n");
+    expect_says(
+        LIBRARY
+        "@ explain scenarios/xprotect/xp-owner-power-loss.json 'Milestone XProtect Management "
+        "Server=Online'",
+        2,
+        "clustersim: Milestone XProtect Management Server has more than one meaning: use "
+        "group/Milestone XProtect Management Server or resource/Milestone XProtect Management "
+        "Server\n");
 }
 
 /* 300 moves, each after the one before. */
@@ -183,7 +184,7 @@ Test(first_suite, a_long_chain_of_causes_fits)
     measure_one("cat o", " more steps. Show all with their sources:\n"
                          "  clustersim explain chain.json e1 --details\n");
     measure_one("cat o", "Role Milestone XProtect Management Server was not Online from 2d 02:");
-    expect("[ $(@ explain chain.json e1 --details | wc -l) -gt 300 ]", 0, "");
+    expect_status("[ $(@ explain chain.json e1 --details | wc -l) -gt 300 ]", 0);
 }
 
 /* ---- Whatever the names ---- */
@@ -195,10 +196,10 @@ Test(first_suite, long_names_are_shown_in_full)
                "all/failing.json >all/${n}more$i.json; done; @ test all --only '*name*' >six; @ "
                "test all --only "
                "'*more2' >one"));
-    expect("tr -d ' \\n' <six", 0,
-           "failedall/long_name_1_long_name_2_long_name_3_long_name_4_long_name_5_more5");
-    expect("grep -c '[.][.][.]' six", 1, "0\n");
-    expect("cat six", 0, "\n  and 1 more (--details lists all)\n");
+    expect_has("tr -d ' \\n' <six", 0,
+               "failedall/long_name_1_long_name_2_long_name_3_long_name_4_long_name_5_more5");
+    expect_is("grep -c '[.][.][.]' six", 1, "0\n");
+    expect_has("cat six", 0, "\n  and 1 more (--details lists all)\n");
     measure_one("cat one",
                 "\n  failed     all/long_name_1_long_name_2_long_name_3_long_name_4_long_"
                 "name_5_mor\n             e2\n");
@@ -213,15 +214,15 @@ Test(first_suite, long_commands_continue_after_a_backslash)
     struct outcome *outcome = shell("head -5 o");
     expect_first_screen(outcome->out, 1, outcome->out);
     free(outcome);
-    expect("grep -c ' \\\\$' o", 0, "2\n");
+    expect_is("grep -c ' \\\\$' o", 0, "2\n");
     /* The shell reads them as one command each. */
-    expect(
+    expect_is(
         "grep -A1 '^  clustersim' o | grep -v ^-- | sed 's,clustersim,@,' >c; bash ./c | grep -c "
         "'^checks passed: 1'",
         0, "2\n");
     /* One that is much too long is not printed. */
-    expect("@ check designs/d.json $(seq -f '--set Nodes[Cluster1].Domain=example%g.local' 20)", 1,
-           "\n  Add --details to the same command.\n");
+    expect_has("@ check designs/d.json $(seq -f '--set Nodes[Cluster1].Domain=example%g.local' 20)",
+               1, "\n  Add --details to the same command.\n");
 }
 
 /* Somebody may have forgotten them. */

@@ -2,7 +2,7 @@
 #ifndef CS_TEST_CLI_GREEN_SUPPORT_H
 #define CS_TEST_CLI_GREEN_SUPPORT_H
 
-#include "sim/base/text.h"
+#include "tests/cli/support.h"
 
 #define LOSS_OF_A "{\"id\": \"loss\", \"at\": \"10m\", \"do\": \"PowerLoss\", \"node\": \"A\"}"
 #define OUTAGE_AT_MOST(limit)                                                                      \
@@ -13,8 +13,5 @@ void write_plan(void);
 
 /* Writes plan.json and a scenario for it. `more`: further members. */
 void write_scenario(const char *file, const char *until, const char *actions, const char *more);
-
-/* Runs the shell command (see support.h), which must end with `status` and print `out`. */
-void expect_of(int status, const char *out, const char *format, ...) CS_PRINTF(3, 4);
 
 #endif

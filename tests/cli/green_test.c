@@ -11,42 +11,42 @@
 Test(green, a_fault_after_the_end_is_named_and_tests_no_target)
 {
     write_plan();
-    expect_of(4, "Not tested", LATE "--until 1h --target R=5m");
-    expect_of(4, "ended before: PowerLoss B.", LATE "--until 1h");
-    expect_of(1, "0\n",
-              LATE "--until 1h --target R=5m --json | grep -c 'target R\",.verdict.:.pass'");
-    expect_of(4, "", LATE "--until 1h --target R=5m --trace t.jsonl --report r.md --report r.html");
-    expect_of(0, "2\n", "grep -l 'Not tested' r.md r.html | xargs grep -l 'PowerLoss B' | wc -l");
-    expect_of(4, "PowerLoss B", "@ judge t.jsonl");
-    expect_of(1, "Missed by", LATE "--until 1h --target R=1s");
-    expect_of(0, "The target is met", LOSS "--fault 'PowerOn A at 2h' --until 1h --target R=5m");
+    expect_has(LATE "--until 1h --target R=5m", 4, "Not tested");
+    expect_has(LATE "--until 1h", 4, "ended before: PowerLoss B.");
+    expect_lacks(LATE "--until 1h --target R=5m --json", 4,
+                 "target R\",\"verdict\":", "target R\",\"verdict\":\"pass");
+    expect_status(LATE "--until 1h --target R=5m --trace t.jsonl --report r.md --report r.html", 4);
+    expect_is("grep -l 'Not tested' r.md r.html | xargs grep -l 'PowerLoss B' | wc -l", 0, "2\n");
+    expect_has("@ judge t.jsonl", 4, "PowerLoss B");
+    expect_has(LATE "--until 1h --target R=1s", 1, "Missed by");
+    expect_has(LOSS "--fault 'PowerOn A at 2h' --until 1h --target R=5m", 0, "The target is met");
 }
 
 Test(green, a_run_without_a_fault_tests_no_target)
 {
     write_scenario("s.json", "1h", "", "\"targets\": {\"R\": \"5m\"}");
-    expect_of(0, "No target was tested", "@ run s.json");
-    expect_of(0, "<skipped", "@ run s.json --report r.xml --quiet && cat r.xml");
-    expect_of(4, "target R was not tested", "@ test s.json");
+    expect_has("@ run s.json", 0, "No target was tested");
+    expect_has("@ run s.json --report r.xml --quiet && cat r.xml", 0, "<skipped");
+    expect_has("@ test s.json", 4, "target R was not tested");
     write_scenario("s.json", "1h",
                    "{\"do\": \"PowerLoss\", \"node\": \"A\", "
                    "\"when\": {\"node\": \"B\", \"is\": \"Down\"}}",
                    "\"targets\": {\"R\": \"5m\"}");
-    expect_of(1, "No target was tested", "@ run s.json");
+    expect_has("@ run s.json", 1, "No target was tested");
 }
 
 Test(green, a_test_case_needs_more_than_untested_targets)
 {
     write_scenario("s.json", "1h", LOSS_OF_A, "\"targets\": {\"R\": {\"Storage\": \"5m\"}}");
-    expect_of(4, "the run had no storage failure", "@ test s.json --width 200");
+    expect_has("@ test s.json --width 200", 4, "the run had no storage failure");
     write_scenario("s.json", "1h", LOSS_OF_A,
                    "\"targets\": {\"R\": {\"Storage\": \"5m\"}}, " OUTAGE_AT_MOST("5m"));
-    expect_of(0, "Warning: s.json:1: the target R, storage failure,", "@ test s.json");
-    expect_of(1, "was not tested", "@ test s.json --strict --width 200");
+    expect_has("@ test s.json", 0, "Warning: s.json:1: the target R, storage failure,");
+    expect_has("@ test s.json --strict --width 200", 1, "was not tested");
     write_scenario("s.json", "1h", LOSS_OF_A, OUTAGE_AT_MOST("5m"));
-    expect_of(0, "1 test case leaves a target untested",
-              "sed -i 's/^{/{\"Targets\": {\"R\": {\"Storage\": \"5m\"}},/' plan.json && "
-              "@ test s.json --strict");
+    expect_has("sed -i 's/^{/{\"Targets\": {\"R\": {\"Storage\": \"5m\"}},/' plan.json && "
+               "@ test s.json --strict",
+               0, "1 test case leaves a target untested");
 }
 
 Test(green, nodes_that_lose_power_one_after_the_other_leave_a_site_target_undecided)
@@ -55,8 +55,8 @@ Test(green, nodes_that_lose_power_one_after_the_other_leave_a_site_target_undeci
                    LOSS_OF_A ", {\"at\": \"10m1s\", \"do\": \"PowerLoss\", \"node\": \"B\"}",
                    "\"targets\": {\"R\": {\"Site\": \"5m\"}}, " EXPECT(
                        "{\"host\": \"A\", \"is\": \"Off\", \"atEnd\": true}"));
-    expect_of(4, "lost power 1 s apart", "@ test s.json --width 200");
-    expect_of(4, "lost power 1 s apart", "@ run s.json --width 200");
+    expect_has("@ test s.json --width 200", 4, "lost power 1 s apart");
+    expect_has("@ run s.json --width 200", 4, "lost power 1 s apart");
 }
 
 Test(green, expectations_that_cannot_fail_keep_their_result_and_have_a_warning)
@@ -70,9 +70,9 @@ Test(green, expectations_that_cannot_fail_keep_their_result_and_have_a_warning)
         OUTAGE_AT_MOST("1h")};
     for (size_t i = 0; i < sizeof certain / sizeof *certain; i++) {
         write_scenario("s.json", "1h", LOSS_OF_A, certain[i]);
-        expect_of(0, "cannot fail", "@ run s.json --runs 1 --width 200");
-        expect_of(0, "cannot fail", "@ test s.json --width 200");
-        expect_of(1, "cannot fail", "@ test s.json --strict --width 200");
+        expect_has("@ run s.json --runs 1 --width 200", 0, "cannot fail");
+        expect_has("@ test s.json --width 200", 0, "cannot fail");
+        expect_has("@ test s.json --strict --width 200", 1, "cannot fail");
     }
 }
 
@@ -80,15 +80,18 @@ Test(green, expectations_that_cannot_fail_keep_their_result_and_have_a_warning)
 Test(green, no_warning_is_about_an_event_that_is_logged)
 {
     write_plan();
-    expect_of(0, "",
-              "find " CS_SOURCE_DIR "/scenarios -name '*.story' | xargs cat | sed -nE "
-              "'s/^.* event [^[]*.(node|group|resource|network).*= ([0-9]+)$/\\2 \\1/p' | sort -u "
-              "| sed 's/node$/node A/; s/group$/group R/; s/resource$/resource S/; "
-              "s/network$/network P/' >events && test $(wc -l <events) -gt 20");
-    expect_of(0, "PASSED",
-              "while read id kind name; do printf '{\"design\": \"plan.json\", \"until\": \"1h\", "
-              "\"expect\": [{\"event\": %%s, \"atMost\": 9, \"about\": {\"%%s\": \"%%s\"}}]}' "
-              "$id $kind $name >$id-$kind.json; done <events; @ test . --strict");
+    expect_status(
+        "find " CS_SOURCE_DIR "/scenarios -name '*.story' | xargs cat | sed -nE "
+        "'s/^.* event [^[]*.(node|group|resource|network).*= ([0-9]+)$/\\2 \\1/p' | sort -u "
+        "| sed 's/node$/node A/; s/group$/group R/; s/resource$/resource S/; "
+        "s/network$/network P/' >events && test $(wc -l <events) -gt 20",
+        0);
+    expect_has(
+        formatted(
+            "while read id kind name; do printf '{\"design\": \"plan.json\", \"until\": \"1h\", "
+            "\"expect\": [{\"event\": %%s, \"atMost\": 9, \"about\": {\"%%s\": \"%%s\"}}]}' "
+            "$id $kind $name >$id-$kind.json; done <events; @ test . --strict"),
+        0, "PASSED");
 }
 
 Test(green, a_state_that_the_cluster_only_believes_at_the_end_is_undecided)
@@ -99,34 +102,35 @@ Test(green, a_state_that_the_cluster_only_believes_at_the_end_is_undecided)
         EXPECT("{\"node\": \"A\", \"is\": \"Down\", \"never\": true}")};
     for (size_t i = 0; i < sizeof believed / sizeof *believed; i++) {
         write_scenario("s.json", "10m5s", LOSS_OF_A, believed[i]);
-        expect_of(4, "(no power since 00:10:00)", "@ run s.json --runs 1 --width 200");
+        expect_has("@ run s.json --runs 1 --width 200", 4, "(no power since 00:10:00)");
     }
 }
 
 Test(green, seeds_do_not_switch_off_golden_files)
 {
     write_scenario("s.json", "1h", LOSS_OF_A, "\"seed\": 77, " OUTAGE_AT_MOST("5m"));
-    expect_of(1, "is missing", "@ test s.json --seeds 2 --require-golden");
-    expect_of(0, "PASSED",
-              "@ test s.json --update >log && @ test s.json --seeds 2 --require-golden");
-    expect_of(1, "golden file differs",
-              "sed -i 3d golden/s.story; @ test s.json --seeds 2 --require-golden");
+    expect_has("@ test s.json --seeds 2 --require-golden", 1, "is missing");
+    expect_has("@ test s.json --update >log && @ test s.json --seeds 2 --require-golden", 0,
+               "PASSED");
+    expect_has("sed -i 3d golden/s.story; @ test s.json --seeds 2 --require-golden", 1,
+               "golden file differs");
 }
 
 Test(green, golden_files_are_read_as_windows_saves_them)
 {
     write_scenario("s.json", "1h", LOSS_OF_A, OUTAGE_AT_MOST("5m"));
-    expect_of(0, "", "@ test s.json --update && cp golden/s.story plain");
-    expect_of(0, "PASSED", "(printf '\\357\\273\\277'; cat plain) >golden/s.story; @ test s.json");
-    expect_of(0, "PASSED", "sed 's/$/\\r/' plain | iconv -t UTF-16 >golden/s.story; @ test s.json");
+    expect_status("@ test s.json --update && cp golden/s.story plain", 0);
+    expect_has("(printf '\\357\\273\\277'; cat plain) >golden/s.story; @ test s.json", 0, "PASSED");
+    expect_has("sed 's/$/\\r/' plain | iconv -t UTF-16 >golden/s.story; @ test s.json", 0,
+               "PASSED");
 }
 
 Test(green, the_case_of_the_ending_hides_no_scenario)
 {
     write_scenario("b.JSON", "1h", LOSS_OF_A, OUTAGE_AT_MOST("1s"));
-    expect_of(1, "b.JSON", "@ test .");
+    expect_has("@ test .", 1, "b.JSON");
     write_scenario("b.JSON", "1h", LOSS_OF_A, OUTAGE_AT_MOST("5m"));
-    expect_of(0, "PASSED: 1 test case\n", "@ test . --update >log && @ test . --require-golden");
+    expect_has("@ test . --update >log && @ test . --require-golden", 0, "PASSED: 1 test case\n");
 }
 
 Test(green, last_failed_repeats_the_options_that_made_it_fail)
@@ -135,25 +139,25 @@ Test(green, last_failed_repeats_the_options_that_made_it_fail)
                                           "--max-events 3"};
     write_scenario("s.json", "1h", LOSS_OF_A, OUTAGE_AT_MOST("38s"));
     for (size_t i = 0; i < sizeof options / sizeof *options; i++) {
-        expect_of(0, "PASSED", "@ test s.json");
-        expect_of(1, "FAILED", "@ test s.json %s", options[i]);
-        expect_of(1, options[i], "@ test s.json --last-failed --quiet 2>&1");
-        expect_of(1, options[i], "@ test s.json --last-failed --quiet 2>&1");
+        expect_has("@ test s.json", 0, "PASSED");
+        expect_has(formatted("@ test s.json %s", options[i]), 1, "FAILED");
+        expect_has("@ test s.json --last-failed --quiet 2>&1", 1, options[i]);
+        expect_has("@ test s.json --last-failed --quiet 2>&1", 1, options[i]);
     }
-    expect_of(0, "PASSED", "@ test s.json --last-failed --max-events 1000");
+    expect_has("@ test s.json --last-failed --max-events 1000", 0, "PASSED");
 }
 
 Test(green, run_can_require_targets)
 {
     write_plan();
-    expect_of(0, "met", LOSS "--require-targets --target R=5m");
-    expect_of(1, "Missed", LOSS "--require-targets --target R=1s");
-    expect_of(0, "Not tested", LOSS "--target 'R=5m, storage 1h'");
-    expect_of(4, "no storage failure",
-              LOSS "--require-targets --target 'R=5m, storage 1h' --width 200");
-    expect_of(4, "\"exit\":4", LOSS "--require-targets --target 'R=storage 1h' --json");
-    expect_of(2, "has no target", LOSS "--require-targets 2>&1");
-    expect_of(2, "has no target", LOSS "--require-targets --target R=99%% 2>&1");
+    expect_has(LOSS "--require-targets --target R=5m", 0, "met");
+    expect_has(LOSS "--require-targets --target R=1s", 1, "Missed");
+    expect_has(LOSS "--target 'R=5m, storage 1h'", 0, "Not tested");
+    expect_has(LOSS "--require-targets --target 'R=5m, storage 1h' --width 200", 4,
+               "no storage failure");
+    expect_has(LOSS "--require-targets --target 'R=storage 1h' --json", 4, "\"exit\":4");
+    expect_has(LOSS "--require-targets 2>&1", 2, "has no target");
+    expect_has(formatted(LOSS "--require-targets --target R=99%% 2>&1"), 2, "has no target");
 }
 
 Test(green, campaigns_and_comparisons_can_require_targets)
@@ -161,13 +165,14 @@ Test(green, campaigns_and_comparisons_can_require_targets)
     static const char *const commands[] = {"campaign", "compare --with Cluster.Name=D"};
     write_plan();
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
-        expect_of(0, "", "@ %s " YEARS "--target R=90%%", commands[i]);
-        expect_of(1, "is missed", "@ %s " YEARS "--target R=99.9999%% 2>&1", commands[i]);
-        expect_of(0, "", "@ %s plan.json --years 200 --target R=99.9999%%", commands[i]);
-        expect_of(4, "is un", "@ %s " YEARS "--target R=99.97%% 2>&1", commands[i]);
-        expect_of(1, "outage target of R", "@ %s " YEARS "--target R=90%% --target R=1s 2>&1",
-                  commands[i]);
-        expect_of(0, "", "@ %s " YEARS "--target R=300d", commands[i]);
-        expect_of(2, "has no target", "@ %s " YEARS "2>&1", commands[i]);
+        expect_status(formatted("@ %s " YEARS "--target R=90%%", commands[i]), 0);
+        expect_has(formatted("@ %s " YEARS "--target R=99.9999%% 2>&1", commands[i]), 1,
+                   "is missed");
+        expect_status(formatted("@ %s plan.json --years 200 --target R=99.9999%%", commands[i]), 0);
+        expect_has(formatted("@ %s " YEARS "--target R=99.97%% 2>&1", commands[i]), 4, "is un");
+        expect_has(formatted("@ %s " YEARS "--target R=90%% --target R=1s 2>&1", commands[i]), 1,
+                   "outage target of R");
+        expect_status(formatted("@ %s " YEARS "--target R=300d", commands[i]), 0);
+        expect_has(formatted("@ %s " YEARS "2>&1", commands[i]), 2, "has no target");
     }
 }

@@ -12,14 +12,6 @@
 
 #include "tests/cli/support.h"
 
-static void expect(const char *command, int status)
-{
-    struct outcome *outcome = shell(command);
-    cr_expect_eq(outcome->status, status, "%s: exit status %d\n%s%s", command, outcome->status,
-                 outcome->out, outcome->err);
-    free(outcome);
-}
-
 static const char *const templates[] = {"generic", "sql", "xprotect"};
 static const char *const witnesses[] = {"disk", "file-share", "cloud", "none"};
 static const char *const faults[] = {"power-loss",        "restart", "public-cable",
@@ -49,7 +41,7 @@ Test(choices, of_init_run_or_are_refused_with_a_reason)
                                      "and .warnings == %d' c.json",
                                templates[t], witnesses[w], faults[(t + w + v) % n_faults],
                                versions[v].name, w == 3 ? 2 : 0 /* two votes, no witness */);
-                expect(command, 0);
+                expect_status(command, 0);
             }
         }
     }
@@ -57,11 +49,12 @@ Test(choices, of_init_run_or_are_refused_with_a_reason)
 
 Test(init, a_design_of_any_size_serves_a_scenario)
 {
-    expect("@ init design plan.json --name SITE-1 --nodes A,B,C --template sql && "
-           "echo '{ \"title\": \"t\", \"design\": \"plan.json\", \"until\": \"1h\", \"expect\": "
-           "[{ \"node\": \"C\", \"is\": \"Up\", \"atEnd\": true }] }' >s.json && "
-           "@ run s.json --quiet",
-           0);
+    expect_status(
+        "@ init design plan.json --name SITE-1 --nodes A,B,C --template sql && "
+        "echo '{ \"title\": \"t\", \"design\": \"plan.json\", \"until\": \"1h\", \"expect\": "
+        "[{ \"node\": \"C\", \"is\": \"Up\", \"atEnd\": true }] }' >s.json && "
+        "@ run s.json --quiet",
+        0);
 }
 
 static const char *const roles[] = {
@@ -86,71 +79,77 @@ Test(choices, of_the_surroundings_run_without_errors)
                        "@ check s.json --json | jq -e '.errors == 0'",
                        roles[t], storages[storage ? i / 4 % 3 : 0], witnesses[w], 1 + (i + w) % 2,
                        i / 2 % 2 == 0 ? "separate" : "shared", faults[i % 5 % 3]);
-        expect(command, 0);
+        expect_status(command, 0);
     }
 }
 
 Test(init, each_computer_has_a_place_in_the_largest_design)
 {
-    expect("@ init design d.json --template xprotect --recording-servers 100 "
-           "--failover-recording-servers 100 --mobile-server --sites 2 --nodes $(seq -s , -f N%g "
-           "64) && @ check d.json --json | jq -e '.errors == 0 and .warnings == 0' && "
-           "jq -e '(.Nodes | length) == 64 and (.Computers | length) == 205 and "
-           "([.Computers[].Address] | unique | length) == 205' d.json",
-           0);
+    expect_status(
+        "@ init design d.json --template xprotect --recording-servers 100 "
+        "--failover-recording-servers 100 --mobile-server --sites 2 --nodes $(seq -s , -f N%g "
+        "64) && @ check d.json --json | jq -e '.errors == 0 and .warnings == 0' && "
+        "jq -e '(.Nodes | length) == 64 and (.Computers | length) == 205 and "
+        "([.Computers[].Address] | unique | length) == 205' d.json",
+        0);
 }
 
 Test(init, makes_as_many_recording_servers_as_a_design_has_room_for)
 {
-    expect("for f in 0 100; do @ init design d.json --force --template xprotect --sql outside "
-           "--witness file-share --mobile-server --recording-servers $((250 - f)) "
-           "--failover-recording-servers $f && "
-           "@ check d.json --json | jq -e '.errors == 0 and .warnings == 0' && "
-           "jq -e '([.Computers[].Address] | unique | length) == 256' d.json || exit 1; done",
-           0);
+    expect_status(
+        "for f in 0 100; do @ init design d.json --force --template xprotect --sql outside "
+        "--witness file-share --mobile-server --recording-servers $((250 - f)) "
+        "--failover-recording-servers $f && "
+        "@ check d.json --json | jq -e '.errors == 0 and .warnings == 0' && "
+        "jq -e '([.Computers[].Address] | unique | length) == 256' d.json || exit 1; done",
+        0);
 }
 
 Test(init, describes_the_controllers_of_the_storage)
 {
-    expect("@ init design --controllers 2 --storage mpio | jq -e '.Storage | [.Controllers, .MPIO] "
-           "== [[\"A\", \"B\"], true]'",
-           0);
-    expect("@ init design --controllers 1 --template sql | jq -e '.Storage.Controllers == "
-           "[\"A\"]' && @ init design --controllers 0 | jq -e '.Storage.Controllers == null'",
-           0);
-    expect("@ init design --controllers 1 --witness none", 2);
-    expect(
+    expect_status(
+        "@ init design --controllers 2 --storage mpio | jq -e '.Storage | [.Controllers, .MPIO] "
+        "== [[\"A\", \"B\"], true]'",
+        0);
+    expect_status(
+        "@ init design --controllers 1 --template sql | jq -e '.Storage.Controllers == "
+        "[\"A\"]' && @ init design --controllers 0 | jq -e '.Storage.Controllers == null'",
+        0);
+    expect_status("@ init design --controllers 1 --witness none", 2);
+    expect_status(
         "@ init design --controllers 1 >c.json; @ check c.json --set Storage.Controllers=2 2>&1 | "
         "grep -F 'expected a list of storage controllers, such as [\"A\", \"B\"].'",
         0);
-    expect("@ init design --controllers 3", 2);
+    expect_status("@ init design --controllers 3", 2);
 }
 
 /* The same services are out after a power loss, for as long, and the disks of the roles are the
  * same, if SQL Server starts first in both. */
 Test(init, the_template_guide_behaves_as_the_design_of_the_guide)
 {
-    expect("@ init design g.json --template guide --nodes Cluster1,Cluster2 && "
-           "@ check g.json --json | jq -e '.errors == 0 and .warnings == 0' && "
-           "jq -e '[.Storage.Disks[].Name] == [\"Witness\", \"Data\"]' g.json && "
-           "r() { @ init scenario --design $1 | @ run - --runs 1 --json --set \"$2\" | "
-           "jq -c '[.services[] | select(.type == \"client\")] | sort_by(.id)'; } && "
-           "{ r g.json Cluster.Name=C; r " CS_SOURCE_DIR "/scenarios/designs/xprotect.json "
-           "'Groups[SQL Server (SQLCLUSTER)].Priority=3000'; } >r && "
-           "jq -se '(.[0] | map(.id)) == (.[1] | map(.id)) and (.[0] | length) == 12 and "
-           "([.[0], .[1]] | transpose | all((.[0].total_us - .[1].total_us) | fabs < 5000000))' r",
-           0);
+    expect_status(
+        "@ init design g.json --template guide --nodes Cluster1,Cluster2 && "
+        "@ check g.json --json | jq -e '.errors == 0 and .warnings == 0' && "
+        "jq -e '[.Storage.Disks[].Name] == [\"Witness\", \"Data\"]' g.json && "
+        "r() { @ init scenario --design $1 | @ run - --runs 1 --json --set \"$2\" | "
+        "jq -c '[.services[] | select(.type == \"client\")] | sort_by(.id)'; } && "
+        "{ r g.json Cluster.Name=C; r " CS_SOURCE_DIR "/scenarios/designs/xprotect.json "
+        "'Groups[SQL Server (SQLCLUSTER)].Priority=3000'; } >r && "
+        "jq -se '(.[0] | map(.id)) == (.[1] | map(.id)) and (.[0] | length) == 12 and "
+        "([.[0], .[1]] | transpose | all((.[0].total_us - .[1].total_us) | fabs < 5000000))' r",
+        0);
 }
 
 Test(init, two_sites_have_an_address_in_each)
 {
-    expect("@ init design --sites 2 --nodes A,B,C | jq -e '.Networks[0:2] | "
-           "[.[] | [.Name, .RoutedTo[0], ([.Interfaces[].Node] | join(\"\"))]] == "
-           "[[\"Public A\", \"Public B\", \"AB\"], [\"Public B\", \"Public A\", \"C\"]]'",
-           0);
-    expect("@ init design --sites 2 | jq -e '.Groups[0].Resources[2].DependencyExpression == "
-           "\"([App IP A] or [App IP B])\"'",
-           0);
+    expect_status("@ init design --sites 2 --nodes A,B,C | jq -e '.Networks[0:2] | "
+                  "[.[] | [.Name, .RoutedTo[0], ([.Interfaces[].Node] | join(\"\"))]] == "
+                  "[[\"Public A\", \"Public B\", \"AB\"], [\"Public B\", \"Public A\", \"C\"]]'",
+                  0);
+    expect_status(
+        "@ init design --sites 2 | jq -e '.Groups[0].Resources[2].DependencyExpression == "
+        "\"([App IP A] or [App IP B])\"'",
+        0);
 }
 
 /* Runs the command in the Description of the file `$f`, and compares the result with the file. */
@@ -160,15 +159,15 @@ Test(init, two_sites_have_an_address_in_each)
 
 Test(init, makes_three_designs_of_the_library_without_editing)
 {
-    expect("for d in hospital airport virtual-server; do f=" CS_SOURCE_DIR
-           "/scenarios/designs/$d.json; " IS_MADE_AGAIN " && @ check $f --json | "
-           "jq -e '.errors == 0 and .warnings == 0' || exit 1; done",
-           0);
+    expect_status("for d in hospital airport virtual-server; do f=" CS_SOURCE_DIR
+                  "/scenarios/designs/$d.json; " IS_MADE_AGAIN " && @ check $f --json | "
+                  "jq -e '.errors == 0 and .warnings == 0' || exit 1; done",
+                  0);
 }
 
 Test(init, the_description_has_the_command_that_makes_the_design)
 {
-    expect(
+    expect_status(
         "f=d.json; @ init design --title 'It is $HOME' --template guide --racks 2 --no-mirror "
         "--hosts 3 --hypervisor hyper-v --hypervisor-ha --witness-in 'rack b' --monitoring alert "
         "--sql-version 2022 --target 'Log in=5m' --target Recording=99% >$f && " IS_MADE_AGAIN
@@ -180,65 +179,70 @@ Test(init, the_description_has_the_command_that_makes_the_design)
 
 Test(init, each_standby_is_in_the_other_place_than_its_recording_server)
 {
-    expect("@ init design --template xprotect --rooms 2 --recording-servers 2 "
-           "--failover-recording-servers 2 --standby-pool 2 | jq -e '[.Computers[] | "
-           "select(.Name | test(\"REC\")) | .FaultDomain[-1:]] | join(\"\") == \"ABBABA\"'",
-           0);
+    expect_status("@ init design --template xprotect --rooms 2 --recording-servers 2 "
+                  "--failover-recording-servers 2 --standby-pool 2 | jq -e '[.Computers[] | "
+                  "select(.Name | test(\"REC\")) | .FaultDomain[-1:]] | join(\"\") == \"ABBABA\"'",
+                  0);
 }
 
 /* Log-in returns within 10 minutes, and no cable of the passive node matters. */
 Test(init, two_places_survive_the_loss_of_either)
 {
-    expect("for p in Site Room; do @ init design --template guide --$(echo $p | tr SR sr)s 2 "
-           ">d.json && @ check d.json --json | jq -e '.errors == 0 and .warnings == 0' && "
-           "for l in A B C; do @ run d.json --fault \"FailDomain $p $l\" --target 'Log in=10m' "
-           "--runs 1 --quiet || exit 1; done || exit 1; done",
-           0);
-    expect("@ init design --template guide --sites 2 >d.json && "
-           "@ run d.json --fault 'PullCable N2 Public B' --target 'Log in=0s' --runs 1 --quiet",
-           0);
+    expect_status(
+        "for p in Site Room; do @ init design --template guide --$(echo $p | tr SR sr)s 2 "
+        ">d.json && @ check d.json --json | jq -e '.errors == 0 and .warnings == 0' && "
+        "for l in A B C; do @ run d.json --fault \"FailDomain $p $l\" --target 'Log in=10m' "
+        "--runs 1 --quiet || exit 1; done || exit 1; done",
+        0);
+    expect_status(
+        "@ init design --template guide --sites 2 >d.json && "
+        "@ run d.json --fault 'PullCable N2 Public B' --target 'Log in=0s' --runs 1 --quiet",
+        0);
 }
 
 Test(init, two_sites_survive_the_loss_of_a_subnet_and_three_racks_that_of_a_rack)
 {
-    expect("@ init design --template xprotect --sites 2 --switches 2 >d.json && for f in "
-           "'FailNetwork Public A' 'FailDomain Site A'; do "
-           "@ run d.json --fault \"$f\" --target 'Log in=10m' --runs 1 --quiet || exit 1; done",
-           0);
-    expect("@ init design --template xprotect --racks 3 --nodes A,B,C --hosts 4 >d.json && "
-           "jq -e '[.Nodes[].FaultDomain] == [\"HOST1\", \"HOST2\", \"HOST3\"]' d.json && "
-           "@ check d.json --json | jq -e '.errors == 0 and .warnings == 0' && "
-           "@ run d.json --fault 'FailDomain Rack A' --target 'Log in=10m' --runs 1 --quiet",
-           0);
+    expect_status(
+        "@ init design --template xprotect --sites 2 --switches 2 >d.json && for f in "
+        "'FailNetwork Public A' 'FailDomain Site A'; do "
+        "@ run d.json --fault \"$f\" --target 'Log in=10m' --runs 1 --quiet || exit 1; done",
+        0);
+    expect_status("@ init design --template xprotect --racks 3 --nodes A,B,C --hosts 4 >d.json && "
+                  "jq -e '[.Nodes[].FaultDomain] == [\"HOST1\", \"HOST2\", \"HOST3\"]' d.json && "
+                  "@ check d.json --json | jq -e '.errors == 0 and .warnings == 0' && "
+                  "@ run d.json --fault 'FailDomain Rack A' --target 'Log in=10m' --runs 1 --quiet",
+                  0);
 }
 
 Test(init, two_sites_keep_a_disk_or_heartbeat_network_that_an_option_needs)
 {
-    expect("for o in '--storage mpio' '--controllers 2' '--fault disk' '--fault storage' "
-           "'--fault heartbeat-network' '--fault heartbeat-network --storage iscsi'; do "
-           "@ init scenario --sites 2 $o >s.json && @ run s.json --runs 1 --quiet || exit 1; done",
-           0);
+    expect_status(
+        "for o in '--storage mpio' '--controllers 2' '--fault disk' '--fault storage' "
+        "'--fault heartbeat-network' '--fault heartbeat-network --storage iscsi'; do "
+        "@ init scenario --sites 2 $o >s.json && @ run s.json --runs 1 --quiet || exit 1; done",
+        0);
 }
 
 Test(init, a_single_server_has_scenarios_too)
 {
-    expect("for f in power-loss restart; do @ init scenario --nodes SERVER --fault $f >s.json && "
-           "jq -e '.actions[0].computer == \"SERVER\"' s.json && @ run s.json --runs 1 --quiet || "
-           "exit 1; done",
-           0);
+    expect_status(
+        "for f in power-loss restart; do @ init scenario --nodes SERVER --fault $f >s.json && "
+        "jq -e '.actions[0].computer == \"SERVER\"' s.json && @ run s.json --runs 1 --quiet || "
+        "exit 1; done",
+        0);
 }
 
 Test(init, a_recording_server_is_replaced_by_its_failover_recording_server)
 {
-    expect("@ init design d.json --template xprotect --recording-servers 2 "
-           "--failover-recording-servers 1 && echo '{ \"title\": \"t\", \"design\": "
-           "\"d.json\", \"until\": \"1h\", \"actions\": [{ \"at\": \"10m\", \"do\": "
-           "\"PowerLoss\", \"computer\": \"REC1\" }, { \"at\": \"30m\", \"do\": "
-           "\"PowerLoss\", \"computer\": \"REC2\" }], \"expect\": [{ \"client\": "
-           "\"Recording, Recording Server REC1\", \"outage\": { \"atMost\": \"2m\" } }, "
-           "{ \"client\": \"Recording, Recording Server REC2\", \"is\": \"not working\", "
-           "\"atEnd\": true }] }' >s.json && @ run s.json --quiet",
-           0);
+    expect_status("@ init design d.json --template xprotect --recording-servers 2 "
+                  "--failover-recording-servers 1 && echo '{ \"title\": \"t\", \"design\": "
+                  "\"d.json\", \"until\": \"1h\", \"actions\": [{ \"at\": \"10m\", \"do\": "
+                  "\"PowerLoss\", \"computer\": \"REC1\" }, { \"at\": \"30m\", \"do\": "
+                  "\"PowerLoss\", \"computer\": \"REC2\" }], \"expect\": [{ \"client\": "
+                  "\"Recording, Recording Server REC1\", \"outage\": { \"atMost\": \"2m\" } }, "
+                  "{ \"client\": \"Recording, Recording Server REC2\", \"is\": \"not working\", "
+                  "\"atEnd\": true }] }' >s.json && @ run s.json --quiet",
+                  0);
 }
 
 Test(init, what_does_not_fit_together_is_refused_with_the_remedy)
@@ -291,7 +295,7 @@ Test(init, what_does_not_fit_together_is_refused_with_the_remedy)
         cr_expect(line != NULL && strstr(line, "init") != NULL, "%s", outcome->err);
         free(outcome);
     }
-    expect("[ ! -e s.json ]", 0);
+    expect_status("[ ! -e s.json ]", 0);
 }
 
 Test(init, sixteen_nodes_have_an_address_each)
@@ -302,46 +306,48 @@ Test(init, sixteen_nodes_have_an_address_each)
                        "@ init scenario --template %s --nodes a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p "
                        ">s.json && @ run s.json --quiet && @ check s.json",
                        templates[t]);
-        expect(command, 0);
+        expect_status(command, 0);
     }
 }
 
 Test(init, what_xprotect_alone_asks_is_not_asked_of_a_plan_without)
 {
-    expect("@ init design plan.json && @ check plan.json", 0);
-    expect("jq 'del(.XProtect)' plan.json | @ check -", 1);
-    expect("jq '.Groups[0].Resources[2].ServiceName = \"Milestone XProtect Management Server\"' "
-           "plan.json | @ check -",
-           1);
+    expect_status("@ init design plan.json && @ check plan.json", 0);
+    expect_status("jq 'del(.XProtect)' plan.json | @ check -", 1);
+    expect_status(
+        "jq '.Groups[0].Resources[2].ServiceName = \"Milestone XProtect Management Server\"' "
+        "plan.json | @ check -",
+        1);
 }
 
 Test(init, targets_are_in_the_design_and_judged)
 {
-    expect("@ init scenario s.json --template xprotect --target 'Log in=1s, storage 1h' "
-           "--target 'Recording=99.9%, data loss 0s' && jq -e '.design.Targets == {\"Log in\": "
-           "{\"LongestOutage\": \"1s\", \"Storage\": \"1h\"}, \"Recording\": "
-           "{\"Availability\": \"99.9%\", \"DataLoss\": \"0s\"}}' s.json && "
-           "@ run s.json --runs 1 | grep -q 'FAILED: Log-in misses its target'",
-           0);
-    expect("@ init design d.json --template sql --target 5m && "
-           "jq -e '.Targets == {\"SQL Server\": {\"LongestOutage\": \"5m\"}}' d.json",
-           0);
-    expect("@ init design f.json --template xprotect --target Logn=5m 2>&1 | "
-           "grep -qF 'Did you mean \"Log in\"?' && [ ! -e f.json ]",
-           0);
+    expect_status(
+        "@ init scenario s.json --template xprotect --target 'Log in=1s, storage 1h' "
+        "--target 'Recording=99.9%, data loss 0s' && jq -e '.design.Targets == {\"Log in\": "
+        "{\"LongestOutage\": \"1s\", \"Storage\": \"1h\"}, \"Recording\": "
+        "{\"Availability\": \"99.9%\", \"DataLoss\": \"0s\"}}' s.json && "
+        "@ run s.json --runs 1 | grep -q 'FAILED: Log-in misses its target'",
+        0);
+    expect_status("@ init design d.json --template sql --target 5m && "
+                  "jq -e '.Targets == {\"SQL Server\": {\"LongestOutage\": \"5m\"}}' d.json",
+                  0);
+    expect_status("@ init design f.json --template xprotect --target Logn=5m 2>&1 | "
+                  "grep -qF 'Did you mean \"Log in\"?' && [ ! -e f.json ]",
+                  0);
 }
 
 Test(init, takes_the_names_of_the_catalogue)
 {
-    expect("@ init scenario --template xprotect --fault sitepower >s.json && "
-           "jq -e '.title == \"Site power failure\" and .actions[1].id == \"fault2\" and "
-           ".actions[-1].do == \"PowerOn\" and .actions[-1].at == \"30m\"' s.json && "
-           "@ run s.json --runs 1 --quiet",
-           0);
-    expect("@ init scenario --design " CS_SOURCE_DIR "/scenarios/designs/xprotect.json "
-           "--fault 'BadUpdate SQL Server' | @ run - --runs 1 --quiet",
-           0);
-    expect("@ init scenario --fault 'Freze N1' 2>&1 | grep -q 'such as \"Freeze N1\"'", 0);
+    expect_status("@ init scenario --template xprotect --fault sitepower >s.json && "
+                  "jq -e '.title == \"Site power failure\" and .actions[1].id == \"fault2\" and "
+                  ".actions[-1].do == \"PowerOn\" and .actions[-1].at == \"30m\"' s.json && "
+                  "@ run s.json --runs 1 --quiet",
+                  0);
+    expect_status("@ init scenario --design " CS_SOURCE_DIR "/scenarios/designs/xprotect.json "
+                  "--fault 'BadUpdate SQL Server' | @ run - --runs 1 --quiet",
+                  0);
+    expect_status("@ init scenario --fault 'Freze N1' 2>&1 | grep -q 'such as \"Freeze N1\"'", 0);
 }
 
 #define SERVER_1_1 CS_SOURCE_DIR "/tests/formats/releases/1.1.0/campaigns/server/design.json"
@@ -349,7 +355,7 @@ Test(init, takes_the_names_of_the_catalogue)
 /* old.json imitates the update with a power loss, as `init` did until version 1.1. */
 Test(init, the_faults_of_a_single_server_have_their_own_reasons_and_remedies)
 {
-    expect(
+    expect_status(
         "@ init design d.json --nodes SRV && "
         "sed s/SERVER/SRV/g " SERVER_1_1 " >old.json && for d in d.json old.json; do "
         "@ weak-points $d --single-only --details >w; "
@@ -364,77 +370,79 @@ Test(init, the_faults_of_a_single_server_have_their_own_reasons_and_remedies)
 
 Test(init, a_scenario_for_a_design_that_exists_refers_to_it)
 {
-    expect("mkdir a b && cp " CS_SOURCE_DIR "/scenarios/designs/xprotect.json a/x.json && "
-           "@ init scenario b/s.json --design a/x.json --fault disk --target 3h && "
-           "jq -e '.design == \"../a/x.json\" and .actions[0].disk == \"Data\" and "
-           ".targets == {\"Log in\": {\"LongestOutage\": \"3h\"}}' b/s.json && "
-           "@ run b/s.json --quiet",
-           0);
-    expect("@ init scenario a/t.json --design a/x.json && jq -e '.design == \"x.json\" and "
-           ".actions[0].node == \"Cluster1\"' a/t.json && @ run a/t.json --quiet",
-           0);
-    expect("@ init scenario --design a/x.json --fault public-cable | @ run - --quiet", 0);
-    expect("for d in " CS_SOURCE_DIR "/scenarios/designs/*.json; do for f in restart storage; do "
-           "@ init scenario --design $d --fault $f >s.json 2>e || grep -q 'requires shared' e || "
-           "grep -q 'heartbeat network' e || grep -q 'Name.* is missing' e || exit 9; [ -s e ] || "
-           "@ run s.json --quiet || [ $? != 2 ] || "
-           "exit 8; done; done",
-           0);
-    expect("@ init scenario --design a/x.json --nodes A,B", 2);
-    expect("@ init design --design a/x.json", 2);
-    expect("@ init scenario --design missing.json", 3);
-    expect("@ init scenario /tmp/s.json --design a/x.json", 2);
+    expect_status("mkdir a b && cp " CS_SOURCE_DIR "/scenarios/designs/xprotect.json a/x.json && "
+                  "@ init scenario b/s.json --design a/x.json --fault disk --target 3h && "
+                  "jq -e '.design == \"../a/x.json\" and .actions[0].disk == \"Data\" and "
+                  ".targets == {\"Log in\": {\"LongestOutage\": \"3h\"}}' b/s.json && "
+                  "@ run b/s.json --quiet",
+                  0);
+    expect_status("@ init scenario a/t.json --design a/x.json && jq -e '.design == \"x.json\" and "
+                  ".actions[0].node == \"Cluster1\"' a/t.json && @ run a/t.json --quiet",
+                  0);
+    expect_status("@ init scenario --design a/x.json --fault public-cable | @ run - --quiet", 0);
+    expect_status(
+        "for d in " CS_SOURCE_DIR "/scenarios/designs/*.json; do for f in restart storage; do "
+        "@ init scenario --design $d --fault $f >s.json 2>e || grep -q 'requires shared' e || "
+        "grep -q 'heartbeat network' e || grep -q 'Name.* is missing' e || exit 9; [ -s e ] || "
+        "@ run s.json --quiet || [ $? != 2 ] || "
+        "exit 8; done; done",
+        0);
+    expect_status("@ init scenario --design a/x.json --nodes A,B", 2);
+    expect_status("@ init design --design a/x.json", 2);
+    expect_status("@ init scenario --design missing.json", 3);
+    expect_status("@ init scenario /tmp/s.json --design a/x.json", 2);
 }
 
 Test(init, clients_of_xprotect_are_seen)
 {
-    expect("@ init scenario s.json --template xprotect && @ run s.json --json >r.json && "
-           "jq -e '[.services[] | select(.type == \"client\")] | "
-           "any(.id == \"client/Log in\" and .total_us >= 60000000) and "
-           "any(.id == \"client/Recording\" and .total_us == 0)' r.json",
-           0);
+    expect_status("@ init scenario s.json --template xprotect && @ run s.json --json >r.json && "
+                  "jq -e '[.services[] | select(.type == \"client\")] | "
+                  "any(.id == \"client/Log in\" and .total_us >= 60000000) and "
+                  "any(.id == \"client/Recording\" and .total_us == 0)' r.json",
+                  0);
 }
 
 Test(init, the_schema_goes_beside_the_file)
 {
-    expect("mkdir sub && @ init design sub/plan.json && @ init scenario s.json --template sql", 0);
-    expect("@ schema design | cmp - sub/design.schema.json && "
-           "@ schema scenario | cmp - scenario.schema.json && [ ! -e design.schema.json ]",
-           0);
-    expect("jq -e '.[\"$schema\"] == \"./design.schema.json\"' sub/plan.json && "
-           "jq -e '.[\"$schema\"] == \"./scenario.schema.json\"' s.json",
-           0);
-    expect("@ check sub/plan.json && @ test . | grep -q 'PASSED: 1 test case'", 0);
-    expect("echo mine >sub/design.schema.json && @ init design sub/b.json && "
-           "grep -qx mine sub/design.schema.json && [ -e sub/b.json ]",
-           0);
+    expect_status(
+        "mkdir sub && @ init design sub/plan.json && @ init scenario s.json --template sql", 0);
+    expect_status("@ schema design | cmp - sub/design.schema.json && "
+                  "@ schema scenario | cmp - scenario.schema.json && [ ! -e design.schema.json ]",
+                  0);
+    expect_status("jq -e '.[\"$schema\"] == \"./design.schema.json\"' sub/plan.json && "
+                  "jq -e '.[\"$schema\"] == \"./scenario.schema.json\"' s.json",
+                  0);
+    expect_status("@ check sub/plan.json && @ test . | grep -q 'PASSED: 1 test case'", 0);
+    expect_status("echo mine >sub/design.schema.json && @ init design sub/b.json && "
+                  "grep -qx mine sub/design.schema.json && [ -e sub/b.json ]",
+                  0);
 }
 
 Test(init, no_schema_where_none_is_wanted)
 {
-    expect("@ init design >p.json && @ init design - >q.json && cmp p.json q.json && "
-           "jq -e 'has(\"$schema\") | not' p.json && [ $(ls | wc -l) = 2 ]",
-           0);
-    expect("@ init design r.json --schema ../x.json && [ $(ls | wc -l) = 3 ] && "
-           "jq -e '.[\"$schema\"] == \"../x.json\"' r.json",
-           0);
-    expect("@ init design /dev/null --force && [ ! -e /dev/design.schema.json ]", 0);
-    expect("@ init design ./design.schema.json --force", 2);
-    expect("[ $(ls | wc -l) = 3 ]", 0);
+    expect_status("@ init design >p.json && @ init design - >q.json && cmp p.json q.json && "
+                  "jq -e 'has(\"$schema\") | not' p.json && [ $(ls | wc -l) = 2 ]",
+                  0);
+    expect_status("@ init design r.json --schema ../x.json && [ $(ls | wc -l) = 3 ] && "
+                  "jq -e '.[\"$schema\"] == \"../x.json\"' r.json",
+                  0);
+    expect_status("@ init design /dev/null --force && [ ! -e /dev/design.schema.json ]", 0);
+    expect_status("@ init design ./design.schema.json --force", 2);
+    expect_status("[ $(ls | wc -l) = 3 ]", 0);
 }
 
 Test(init, the_schema_that_is_named_is_kept)
 {
-    expect("@ init scenario - --schema s.schema.json | tee s.json | jq -e "
-           "'.[\"$schema\"] == \"s.schema.json\"' && @ run s.json --quiet",
-           0);
+    expect_status("@ init scenario - --schema s.schema.json | tee s.json | jq -e "
+                  "'.[\"$schema\"] == \"s.schema.json\"' && @ run s.json --quiet",
+                  0);
 }
 
 Test(init, a_file_that_is_there_stays_but_for_force)
 {
-    expect("echo mine >f.json; @ init design f.json", 2);
-    expect("grep -qx mine f.json && [ $(ls | wc -l) = 1 ]", 0);
-    expect("@ init design f.json --force && grep -q WindowsServer f.json", 0);
+    expect_status("echo mine >f.json; @ init design f.json", 2);
+    expect_status("grep -qx mine f.json && [ $(ls | wc -l) = 1 ]", 0);
+    expect_status("@ init design f.json --force && grep -q WindowsServer f.json", 0);
 }
 
 Test(init, what_cannot_be_is_one_clear_error)
@@ -464,11 +472,11 @@ Test(init, what_cannot_be_is_one_clear_error)
         "@ init design f.json --target 'Log in=5m'",
     };
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
-        expect(wrong[i], 2);
-        expect("[ ! -e f.json ]", 0);
+        expect_status(wrong[i], 2);
+        expect_status("[ ! -e f.json ]", 0);
     }
-    expect("@ init design f.json --nodes A,a 2>&1 | grep -c 'given twice' | grep -qx 1", 0);
-    expect("@ init design no-folder/f.json", 3);
+    expect_status("@ init design f.json --nodes A,a 2>&1 | grep -c 'given twice' | grep -qx 1", 0);
+    expect_status("@ init design no-folder/f.json", 3);
 }
 
 /* ---- At a terminal ---- */
@@ -533,10 +541,11 @@ Test(init, at_a_terminal_enter_takes_what_is_in_brackets)
     static const char *const answers[] = {"\n", "\n", "\n", "\n", "\n", "\n",
                                           "\n", "\n", "\n", "\n", NULL};
     expect_talk(NULL, answers, 0);
-    expect("@ init scenario flags.json && cmp plan.json flags.json && @ run plan.json --quiet", 0);
+    expect_status(
+        "@ init scenario flags.json && cmp plan.json flags.json && @ run plan.json --quiet", 0);
     cr_expect_not_null(strstr(seen, "Created. Next: clustersim run plan.json"), "%s", seen);
     expect_talk("design", answers + 2, 0);
-    expect("@ init design flags.json --force && cmp plan-2.json flags.json", 0);
+    expect_status("@ init design flags.json --force && cmp plan-2.json flags.json", 0);
     cr_expect_not_null(strstr(seen, "Created. Next: clustersim check plan-2.json"), "%s", seen);
     cr_expect_not_null(strstr(seen, "clustersim weak-points plan-2.json"), "%s", seen);
     cr_expect_null(strstr(seen, "Fault"), "%s", seen);
@@ -550,10 +559,11 @@ Test(init, at_a_terminal_all_can_be_chosen)
                                           "no\n",       "none\n",   "xprotect\n", "restart\n",
                                           "5m\n",       "s.json\n", NULL};
     expect_talk(NULL, answers, 0);
-    expect("@ init scenario flags.json --name SITE --nodes A,B,C --windows 2016 --witness none "
-           "--template xprotect --fault restart --target 'Log in=5m' && cmp s.json flags.json && @ "
-           "run s.json --quiet",
-           0);
+    expect_status(
+        "@ init scenario flags.json --name SITE --nodes A,B,C --windows 2016 --witness none "
+        "--template xprotect --fault restart --target 'Log in=5m' && cmp s.json flags.json && @ "
+        "run s.json --quiet",
+        0);
 }
 
 Test(init, at_a_terminal_rooms_and_hosts_can_be_chosen)
@@ -563,14 +573,15 @@ Test(init, at_a_terminal_rooms_and_hosts_can_be_chosen)
         "\n",  "xprotect\n", "40\n",      "8\n",   "yes\n",    "no\n", "B\n", "A,B\n",
         "2\n", "2\n",        "restart\n", "\n",    "d.json\n", NULL};
     expect_talk("design", answers, 0);
-    expect("@ init design flags.json --windows 2025 --rooms 2 --hosts 2 --hypervisor-ha "
-           "--template xprotect --recording-servers 40 --standby-pool 8 --camera-network "
-           "--no-mirror --witness-in B --control-room A,B --switches 2 --routes 2 --monitoring "
-           "restart && "
-           "r() { jq 'del(.Description)' $1; } && [ \"$(r d.json)\" = \"$(r flags.json)\" ] && "
-           "c=$(jq -r '.Description | sub(\".*: clustersim \"; \"\")' d.json) && "
-           "eval \"@ $c again.json\" && cmp again.json flags.json",
-           0);
+    expect_status(
+        "@ init design flags.json --windows 2025 --rooms 2 --hosts 2 --hypervisor-ha "
+        "--template xprotect --recording-servers 40 --standby-pool 8 --camera-network "
+        "--no-mirror --witness-in B --control-room A,B --switches 2 --routes 2 --monitoring "
+        "restart && "
+        "r() { jq 'del(.Description)' $1; } && [ \"$(r d.json)\" = \"$(r flags.json)\" ] && "
+        "c=$(jq -r '.Description | sub(\".*: clustersim \"; \"\")' d.json) && "
+        "eval \"@ $c again.json\" && cmp again.json flags.json",
+        0);
 }
 
 Test(init, at_a_terminal_a_bad_answer_is_asked_again)
@@ -591,7 +602,7 @@ Test(init, at_a_terminal_a_bad_answer_is_asked_again)
         "Found \"soon\", expected a duration",
         "old already exists",
     };
-    expect("echo mine >old", 0);
+    expect_status("echo mine >old", 0);
     expect_talk("design", answers, 0);
     for (size_t i = 0; i < sizeof said / sizeof said[0]; i++) {
         const char *first = strstr(seen, said[i]);
@@ -599,7 +610,7 @@ Test(init, at_a_terminal_a_bad_answer_is_asked_again)
                   seen);
     }
     cr_expect_not_null(strstr(seen, "\"XProtect\": null"));
-    expect("grep -qx mine old && [ $(ls | wc -l) = 1 ]", 0);
+    expect_status("grep -qx mine old && [ $(ls | wc -l) = 1 ]", 0);
 }
 
 Test(init, at_a_terminal_the_end_of_the_answers_writes_nothing)
@@ -620,7 +631,7 @@ Test(init, at_a_terminal_the_end_of_the_answers_writes_nothing)
             answers[at] = key;
             expect_talk(NULL, answers, ends[e].status);
             cr_expect_not_null(strstr(seen, ends[e].said), "%s", seen);
-            expect("[ $(ls | wc -l) = 0 ]", 0);
+            expect_status("[ $(ls | wc -l) = 0 ]", 0);
         }
     }
 }

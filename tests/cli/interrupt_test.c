@@ -24,7 +24,7 @@ Test(interrupt, it_ends_a_replication_that_would_take_minutes, .timeout = 120)
                        LARGE "@ %s --years 25000 --replication 250y --jobs 1 >o 2>e" CTRL_C_AT_WORK
                              "echo $?",
                        commands[i]);
-        expect(line.bytes, 0, "130\n");
+        expect_is(line.bytes, 0, "130\n");
         cs_text_free(&line);
     }
 }

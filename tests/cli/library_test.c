@@ -8,14 +8,9 @@
 
 Test(library, every_scenario_holds)
 {
-    struct outcome *outcome = shell("@ test " CS_SOURCE_DIR
-                                    "/scenarios --require-golden --strict --details");
-    cr_expect_eq(outcome->status, 0, "exit status %d\n%s%s", outcome->status, outcome->out,
-                 outcome->err);
-    cr_expect(strstr(outcome->out, "golden") == NULL,
-              "a golden file is missing, or its scenario (clustersim test scenarios --update):\n%s",
-              outcome->out);
-    free(outcome);
+    /* A golden file without a scenario is only mentioned. */
+    expect_lacks("@ test " CS_SOURCE_DIR "/scenarios --require-golden --strict --details", 0,
+                 "PASSED", "golden");
 }
 
 /* A title is the headline of a report: short, and no two scenarios have the same. */

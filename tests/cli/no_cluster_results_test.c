@@ -15,18 +15,14 @@
 enum { ARENA = 1 << 20 };
 
 /* In both designs, the last server is B. */
-static void expect_of_both(const char *command, int status, const char *text)
+static void expect_of_both(const char *arguments, int status, const char *text)
 {
     static const char *const templates[] = {"failover-pair --nodes A,B", "xprotect --nodes B"};
-    struct cs_arena *arena = cs_arena_new(ARENA);
     for (size_t i = 0; i < CS_LEN(templates); i++) {
-        struct outcome *it = shell(cs_arena_printf(
-            arena, "@ init design d.json --force --template %s >o && @ %s", templates[i], command));
-        cr_expect_eq(it->status, status, "%s, %s: %s", templates[i], command, it->err);
-        cr_expect_not_null(strstr(it->out, text), "%s, %s: %s", templates[i], command, it->out);
-        free(it);
+        expect_has(formatted("@ init design d.json --force --template %s >o && @ %s", templates[i],
+                             arguments),
+                   status, text);
     }
-    cs_arena_free(arena);
 }
 
 Test(no_cluster_results, errors_of_the_design_count)

@@ -7,24 +7,18 @@
 #define INIT "@ init design d.json --force --nodes SRV --windows 2022 >o; "
 #define RUN  " --runs 1 --fault 'PowerLoss SRV'"
 
-static void expect(const char *command, const char *out)
-{
-    struct outcome *outcome = shell(command);
-    cr_expect_str_eq(outcome->out, out, "%s\nprints\n%s%s", command, outcome->out, outcome->err);
-    free(outcome);
-}
-
 Test(no_cluster, init_writes_none)
 {
-    expect(INIT
-           "jq -c '[.Cluster, .Nodes, .Quorum, .Failures, .Computers[0].WindowsServer]' d.json",
-           "[null,null,null,null,\"2022\"]\n");
+    expect_is(INIT
+              "jq -c '[.Cluster, .Nodes, .Quorum, .Failures, .Computers[0].WindowsServer]' d.json",
+              0, "[null,null,null,null,\"2022\"]\n");
 }
 
 /* Writes the results of all commands into out/, and prints each status that is an error. */
 #define ALL_COMMANDS                                                                               \
     "IFS=; mkdir out; n=0; say() { n=$((n+1)); @ $* >out/$n 2>&1; }; "                             \
-    "ok() { say $*; case $? in 0|1|4) ;; *) echo $*;; esac; }; "                                   \
+    "ok() { say $*; case $? in 0|1|4) [ $1 = init ] || test -s out/$n || echo $*;; *) echo $*;; "  \
+    "esac; }; "                                                                                    \
     "for f in --details --json; do ok check d.json $f --report out/check.html; ok faults d.json "  \
     "$f; "                                                                                         \
     "ok run d.json --runs 2 --fault 'FailNetwork Public' $f --trace out/t.jsonl "                  \
@@ -46,54 +40,55 @@ Test(no_cluster, init_writes_none)
 
 Test(no_cluster, no_output_of_a_single_server_names_the_placeholder)
 {
-    expect(INIT ALL_COMMANDS, "30\n");
+    expect_is(INIT ALL_COMMANDS, 0, "30\n");
 }
 
 #define PAIR "@ init design d.json --force --template failover-pair >o; "
 
 Test(no_cluster, no_output_of_a_pair_names_the_placeholder)
 {
-    expect(PAIR ALL_COMMANDS, "30\n");
+    expect_is(PAIR ALL_COMMANDS, 0, "30\n");
 }
 
 Test(no_cluster, a_target_on_the_placeholder_is_not_tested)
 {
-    expect(PAIR
-           "IFS=; try() { @ $* d.json --target 'Cluster Group=1s' >o 2>&1; "
-           "echo $? $(tr -s '\\n ' ' ' <o | grep -c 'not tested'); }; "
-           "try run --runs 1 --fault 'PowerLoss N1' --require-targets; "
-           "try campaign --years 2 --target 'Log in=300d' --require-targets; try assess --years 2; "
-           "try weak-points --single-only --require-targets",
-           "4 1\n4 1\n4 1\n4 1\n");
+    expect_is(
+        PAIR
+        "IFS=; try() { @ $* d.json --target 'Cluster Group=1s' >o 2>&1; "
+        "echo $? $(tr -s '\\n ' ' ' <o | grep -c 'not tested'); }; "
+        "try run --runs 1 --fault 'PowerLoss N1' --require-targets; "
+        "try campaign --years 2 --target 'Log in=300d' --require-targets; try assess --years 2; "
+        "try weak-points --single-only --require-targets",
+        0, "4 1\n4 1\n4 1\n4 1\n");
 }
 
 Test(no_cluster, a_met_target_does_not_hide_one_that_is_not_tested)
 {
-    expect(PAIR "for t in 'Log in=99%' 'Cluster Group=1s' 'Log in=room 1h'; do "
-                "@ weak-points d.json --single-only --require-targets --target \"$t\" "
-                "--target 'Log in=server 1h' >o; printf $?; done",
-           "044");
-    expect("@ assess d.json --years 2 --width 200 --target 'Log in=50%; Cluster Group=1s' | "
-           "grep -oE 'meets 1 of 2|Cluster Group is not tested'",
-           "meets 1 of 2\nCluster Group is not tested\n");
+    expect_is(PAIR "for t in 'Log in=99%' 'Cluster Group=1s' 'Log in=room 1h'; do "
+                   "@ weak-points d.json --single-only --require-targets --target \"$t\" "
+                   "--target 'Log in=server 1h' >o; printf $?; done",
+              0, "044");
+    expect_is("@ assess d.json --years 2 --width 200 --target 'Log in=50%; Cluster Group=1s' | "
+              "grep -oE 'meets 1 of 2|Cluster Group is not tested'",
+              0, "meets 1 of 2\nCluster Group is not tested\n");
 }
 
 Test(no_cluster, an_expectation_on_the_placeholder_fails_only_a_strict_test)
 {
-    expect(PAIR "for e in 'cluster: true, is: \"Up\", always: true' 'event: 1135, exactly: 0' "
-                "'node: \"Spare\", is: \"Up\", atEnd: true'; do "
-                "jq -n \"{design: \\\"d.json\\\", until: \\\"1h\\\", expect: [{$e}]}\" >s.json; "
-                "@ test s.json >o; printf $?; @ test s.json --strict >o; echo $?; done",
-           "01\n01\n01\n");
+    expect_is(PAIR "for e in 'cluster: true, is: \"Up\", always: true' 'event: 1135, exactly: 0' "
+                   "'node: \"Spare\", is: \"Up\", atEnd: true'; do "
+                   "jq -n \"{design: \\\"d.json\\\", until: \\\"1h\\\", expect: [{$e}]}\" >s.json; "
+                   "@ test s.json >o; printf $?; @ test s.json --strict >o; echo $?; done",
+              0, "01\n01\n01\n");
 }
 
 Test(no_cluster, a_golden_file_with_the_placeholder_passes)
 {
-    expect(PAIR "@ init scenario s.json --design d.json >o; @ test s.json --update >o; "
-                "for part in node/Spare computer/N1; do "
-                "echo \"01:00:00.000000 state $part: Up -> Down\" >>golden/s.story; "
-                "@ test s.json >o; echo $?; done",
-           "0\n1\n");
+    expect_is(PAIR "@ init scenario s.json --design d.json >o; @ test s.json --update >o; "
+                   "for part in node/Spare computer/N1; do "
+                   "echo \"01:00:00.000000 state $part: Up -> Down\" >>golden/s.story; "
+                   "@ test s.json >o; echo $?; done",
+              0, "0\n1\n");
 }
 
 #define SERVER_1_1 CS_SOURCE_DIR "/tests/formats/releases/1.1.0/campaigns/server/design.json"
@@ -107,119 +102,125 @@ Test(no_cluster, a_golden_file_with_the_placeholder_passes)
 
 Test(no_cluster, failures_that_init_has_written_count_once_and_follow_their_kinds)
 {
-    expect(COUNT "cp " SERVER_1_2 " old.json; count; "
-                 "count --set 'Failures.SQL Server hangs.Every=never'; "
-                 "count --set Failures.ServiceHang.Every=30d --set Failures.ServiceCrash.Every=9d; "
-                 "jq '.Failures |= del(.ComponentCrash)' " SERVER_1_1 " >old.json; count",
-           "1\n1\n1\n1\n");
+    expect_is(COUNT
+              "cp " SERVER_1_2 " old.json; count; "
+              "count --set 'Failures.SQL Server hangs.Every=never'; "
+              "count --set Failures.ServiceHang.Every=30d --set Failures.ServiceCrash.Every=9d; "
+              "jq '.Failures |= del(.ComponentCrash)' " SERVER_1_1 " >old.json; count",
+              0, "1\n1\n1\n1\n");
 }
 
 Test(no_cluster, a_process_can_be_named_as_a_fault)
 {
-    expect(PAIR "for f in 'MistakenRestart of N2' 'SQL Server hangs' 'BadUpdate of Log Server'; do "
-                "@ run d.json --runs 1 --fault \"$f\" | head -n 1; done",
-           "Restart (N2)\nService hang (SQL Server)\nFaulty update (Log Server)\n");
+    expect_is(PAIR
+              "for f in 'MistakenRestart of N2' 'SQL Server hangs' 'BadUpdate of Log Server'; do "
+              "@ run d.json --runs 1 --fault \"$f\" | head -n 1; done",
+              0, "Restart (N2)\nService hang (SQL Server)\nFaulty update (Log Server)\n");
 }
 
 Test(no_cluster, live_video_is_lost_only_while_a_server_without_storage_is_down)
 {
-    expect(INIT "for n in 1 2; do @ run d.json --runs 1 --json --set 'Computers[+]={\"Name\":\"R\","
-                "\"Network\":\"Public\"}' --set 'XProtect.Components[+]={\"Component\":"
-                "\"Recording Server\",\"Name\":\"R\",\"Computer\":\"R\",\"ManagementServer\":"
-                "\"SRV\"}' --fault 'Crash R after 5m' ${1:+\"$1\"} ${2:+\"$2\"} $3 $4"
-                " | grep -o 'Video from[^}]*' | head -n 1 | grep -o 'thisRun.*'; "
-                "set -- --fault 'FailVideoStorage R after 0s'; done | uniq -c | cut -c7",
-           "2\n");
+    expect_is(INIT
+              "for n in 1 2; do @ run d.json --runs 1 --json --set 'Computers[+]={\"Name\":\"R\","
+              "\"Network\":\"Public\"}' --set 'XProtect.Components[+]={\"Component\":"
+              "\"Recording Server\",\"Name\":\"R\",\"Computer\":\"R\",\"ManagementServer\":"
+              "\"SRV\"}' --fault 'Crash R after 5m' ${1:+\"$1\"} ${2:+\"$2\"} $3 $4"
+              " | grep -o 'Video from[^}]*' | head -n 1 | grep -o 'thisRun.*'; "
+              "set -- --fault 'FailVideoStorage R after 0s'; done | uniq -c | cut -c7",
+              0, "2\n");
 }
 
 Test(no_cluster, a_hang_under_another_name_is_not_supplied_again)
 {
-    expect("jq '.Failures |= {Stuck: .\"SQL Server hangs\"}' " SERVER_1_2 " >own.json; "
-           "@ campaign own.json --years 20 --json | grep -oE '\"(Stuck|ServiceHang of "
-           "SQL Server)\"' | "
-           "sort -u",
-           "\"Stuck\"\n");
+    expect_is("jq '.Failures |= {Stuck: .\"SQL Server hangs\"}' " SERVER_1_2 " >own.json; "
+              "@ campaign own.json --years 20 --json | grep -oE '\"(Stuck|ServiceHang of "
+              "SQL Server)\"' | "
+              "sort -u",
+              0, "\"Stuck\"\n");
 }
 
 Test(no_cluster, assess_finds_what_protects_video_storage)
 {
-    expect(INIT "@ assess d.json --years 20 --target 'Recording=storage 2m' >all; echo $?; "
-                "grep -c 'changes, it is met' all; @ run d.json --runs 1 --fault "
-                "'FailVideoStorage Recording Server REC1' | grep -c -e '--set.*ShutdownOn'",
-           "1\n1\n0\n");
+    expect_is(INIT "@ assess d.json --years 20 --target 'Recording=storage 2m' >all; echo $?; "
+                   "grep -c 'changes, it is met' all; @ run d.json --runs 1 --fault "
+                   "'FailVideoStorage Recording Server REC1' | grep -c -e '--set.*ShutdownOn'",
+              1, "1\n1\n0\n");
 }
 
 Test(no_cluster, a_service_that_never_works_is_a_fault_of_the_design)
 {
-    expect(INIT
-           "@ campaign d.json --years 20 --set 'XProtect.Components[Event Server]."
-           "ManagementServer=null' 2>&1 | grep -o -e 'Correct the design first' -e 'report it'",
-           "Correct the design first\n");
+    expect_is(INIT
+              "@ campaign d.json --years 20 --set 'XProtect.Components[Event Server]."
+              "ManagementServer=null' 2>&1 | grep -o -e 'Correct the design first' -e 'report it'",
+              0, "Correct the design first\n");
 }
 
 Test(no_cluster, a_placeholder_gives_the_same_result)
 {
-    expect(INIT "jq '.Cluster = {Name: \"Unused\", WindowsServer: \"2022\"} | "
-                ".Nodes = [{Name: \"Spare\"}] | .Quorum = {QuorumType: \"NodeMajority\"}' "
-                "d.json >old.json; for d in d old; do @ run $d.json" RUN " --json | "
-                "jq -r .digestStory; done | uniq -c | cut -c7",
-           "2\n");
-    expect(INIT "jq '.Cluster = {Name: \"Unused\", WindowsServer: \"2022\"} | "
-                ".Nodes = [{Name: \"Spare\"}] | .Quorum = {QuorumType: \"NodeMajority\"}' "
-                "d.json >old.json; @ check old.json >o; echo $?; @ faults old.json | grep -c Spare",
-           "0\n0\n");
+    expect_is(INIT "jq '.Cluster = {Name: \"Unused\", WindowsServer: \"2022\"} | "
+                   ".Nodes = [{Name: \"Spare\"}] | .Quorum = {QuorumType: \"NodeMajority\"}' "
+                   "d.json >old.json; for d in d old; do @ run $d.json" RUN " --json | "
+                   "jq -r .digestStory; done | uniq -c | cut -c7",
+              0, "2\n");
+    expect_is(INIT
+              "jq '.Cluster = {Name: \"Unused\", WindowsServer: \"2022\"} | "
+              ".Nodes = [{Name: \"Spare\"}] | .Quorum = {QuorumType: \"NodeMajority\"}' "
+              "d.json >old.json; @ check old.json >o; echo $?; @ faults old.json | grep -c Spare",
+              1, "0\n0\n");
 }
 
 Test(no_cluster, a_run_tells_each_fault_of_a_takeover_and_what_never_worked)
 {
-    expect("@ init design d.json --force --nodes SRV --failover-recording-servers 1 >o; "
-           "said() { @ run d.json --runs 1 --fault 'FailVideoStorage Recording Server REC1' "
-           "${1:+\"$1\"} ${2:+\"$2\"} $3 $4 "
-           "| tr -s '\\n ' ' '; }; said --fault 'PowerLoss REC1 after 5m' | "
-           "grep -o 'fails. REC1 loses power. Failover'; said --fault 'PowerLoss FOREC1 after 5m' "
-           "--set XProtect.ShutdownOnStorageFailure=true | grep -o 'server was available for'; "
-           "said --set 'XProtect.Components[Event Server].ManagementServer=null' 2>o | "
-           "grep -o 'alarms are unavailable even without a failure'",
-           "fails. REC1 loses power. Failover\nserver was available for\n"
-           "alarms are unavailable even without a failure\n");
+    expect_is(
+        "@ init design d.json --force --nodes SRV --failover-recording-servers 1 >o; "
+        "said() { @ run d.json --runs 1 --fault 'FailVideoStorage Recording Server REC1' "
+        "${1:+\"$1\"} ${2:+\"$2\"} $3 $4 "
+        "| tr -s '\\n ' ' '; }; said --fault 'PowerLoss REC1 after 5m' | "
+        "grep -o 'fails. REC1 loses power. Failover'; said --fault 'PowerLoss FOREC1 after 5m' "
+        "--set XProtect.ShutdownOnStorageFailure=true | grep -o 'server was available for'; "
+        "said --set 'XProtect.Components[Event Server].ManagementServer=null' 2>o | "
+        "grep -o 'alarms are unavailable even without a failure'",
+        0,
+        "fails. REC1 loses power. Failover\nserver was available for\n"
+        "alarms are unavailable even without a failure\n");
 }
 
 Test(no_cluster, settings_of_the_former_placeholder_still_apply)
 {
-    expect(INIT "@ faults d.json --set Cluster.WindowsServer=2016 --json | jq -r .windowsServer",
-           "2016\n");
+    expect_is(INIT "@ faults d.json --set Cluster.WindowsServer=2016 --json | jq -r .windowsServer",
+              0, "2016\n");
 }
 
 Test(no_cluster, a_computer_may_have_the_name_of_the_placeholder)
 {
-    expect("@ init design d.json --force --nodes Spare >o; @ run d.json --runs 1 --fault "
-           "'PowerLoss Spare' "
-           "| grep -c '0:00  Spare loses power'",
-           "1\n");
+    expect_is("@ init design d.json --force --nodes Spare >o; @ run d.json --runs 1 --fault "
+              "'PowerLoss Spare' "
+              "| grep -c '0:00  Spare loses power'",
+              0, "1\n");
 }
 
 Test(no_cluster, roles_are_refused)
 {
-    expect(INIT "@ faults d.json --set 'Groups=[{\"Name\":\"App\"}]' 2>&1 | "
-                "grep -o 'Roles need a cluster'",
-           "Roles need a cluster\n");
+    expect_is(INIT "@ faults d.json --set 'Groups=[{\"Name\":\"App\"}]' 2>&1 | "
+                   "grep -o 'Roles need a cluster'",
+              0, "Roles need a cluster\n");
 }
 
 #define LINE " | tr -s '\\n ' ' ' | grep -o "
 
 Test(no_cluster, a_site_power_failure_is_no_node_failure)
 {
-    expect(INIT "@ run d.json --runs 1 --fault SitePower --target 'Log in=node 5m' --target "
-                "'Log in=site 1h'" LINE "-e 'target of [^)]*)' -e 'has no failover'",
-           "target of 1 h (site failure)\n");
+    expect_is(INIT "@ run d.json --runs 1 --fault SitePower --target 'Log in=node 5m' --target "
+                   "'Log in=site 1h'" LINE "-e 'target of [^)]*)' -e 'has no failover'",
+              0, "target of 1 h (site failure)\n");
 }
 
 Test(no_cluster, a_failed_volume_is_not_told_as_a_power_loss)
 {
-    expect("@ init design d.json --force --template xprotect --nodes S1 >o; "
-           "@ run d.json --runs 1 --fault 'Volume of S1'" LINE
-           "-e '0:00 The volume of S1' -e power",
-           "0:00 The volume of S1\n");
+    expect_is("@ init design d.json --force --template xprotect --nodes S1 >o; "
+              "@ run d.json --runs 1 --fault 'Volume of S1'" LINE
+              "-e '0:00 The volume of S1' -e power",
+              0, "0:00 The volume of S1\n");
 }
 
 #define STANDBY                                                                                    \
@@ -228,11 +229,11 @@ Test(no_cluster, a_failed_volume_is_not_told_as_a_power_loss)
 
 Test(no_cluster, advice_on_video_storage_neither_harms_another_server_nor_is_futile)
 {
-    expect(
+    expect_is(
         STANDBY
         "for other in 'REC2 after 5m' FOREC1; do @ run d.json --fault \"PowerLoss $other\" " VIDEO
         " at 12m'" LINE "'Recommendation: [A-Za-z]*'; done",
-        "Recommendation: Give\nRecommendation: Give\n");
+        0, "Recommendation: Give\nRecommendation: Give\n");
 }
 
 Test(no_cluster, a_virtual_server_that_is_left_off_is_no_server_failure)

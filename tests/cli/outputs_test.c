@@ -17,7 +17,7 @@ static void expect_unchanged(const char *setup, const char *command, int status,
                    "rm -rf ./*; " SETTING "%s; " SUMS " >.before; %s; status=$?; " SUMS
                    " | cmp -s - .before || exit 99; exit $status",
                    setup, command);
-    expect(line, status, message);
+    expect_says(line, status, message);
 }
 
 Test(outputs, an_invalid_command_changes_no_file)
@@ -150,7 +150,7 @@ Test(outputs, the_files_of_a_real_cluster_are_known_by_their_content)
         expect_unchanged(setup, "@ import e -o x.json --force", 2, files[i][1]);
     }
     /* Larger than any file that is read whole. */
-    expect(
+    expect_says(
         "cp e/NODE1_cluster.log x.log; truncate -s 70M x.log; @ run all/good.json --report x.log",
         2, "a real cluster log");
 }
@@ -163,30 +163,32 @@ Test(outputs, results_that_resemble_or_quote_a_log_are_replaced)
         "@ import e --trace i.jsonl --report i.md --report i.html --report i.csv",
         "@ import e --report i.events.csv --report i.json",
     };
-    expect("rm -rf ./*; " SETTING EXPORT "true", 0, "");
+    expect_status("rm -rf ./*; " SETTING EXPORT "true", 0);
     for (size_t i = 0; i < 2 * CS_LEN(commands); i++) {
-        expect(commands[i / 2], 0, "");
+        expect_status(commands[i / 2], 0);
     }
     /* This one is added to. */
-    expect("tail -n 3 e/NODE1_cluster.log >s.md; GITHUB_STEP_SUMMARY=s.md @ test all --github", 0,
-           "");
+    expect_status(
+        "tail -n 3 e/NODE1_cluster.log >s.md; GITHUB_STEP_SUMMARY=s.md @ test all --github", 0);
 }
 
 Test(outputs, a_result_replaces_an_earlier_one)
 {
-    expect(SETTING FAILING "echo old >old; @ test all --junit old; head -c 5 old", 0, "<?xml");
-    expect("echo old >old; @ run all/failing.json --runs 1 --trace old; head -c 8 old", 0,
-           "{\"seq\":");
+    expect_has(SETTING FAILING "echo old >old; @ test all --junit old; head -c 5 old", 0, "<?xml");
+    expect_has("echo old >old; @ run all/failing.json --runs 1 --trace old; head -c 8 old", 0,
+               "{\"seq\":");
     /* Standard output is full, or its reader has seen enough: the result is complete. */
-    expect("echo old >old; @ run all/good.json --runs 1 --trace old >/dev/full; tail -c 200 old", 0,
-           "run.end");
-    expect("echo old >old.md; @ campaign designs/d.json --years 9 --report old.md >/dev/full; "
-           "cat old.md",
-           0, "Availability");
+    expect_that(
+        "echo old >old; @ run all/good.json --runs 1 --trace old >/dev/full; tail -c 200 old",
+        .status = 0, .error_status = 3, .has = {"run.end"});
+    expect_that("echo old >old.md; @ campaign designs/d.json --years 9 --report old.md >/dev/full; "
+                "cat old.md",
+                .status = 0, .error_status = 3, .has = {"Availability"});
     /* A campaign's JSON has a member "design", and is no scenario. */
-    expect("for i in 1 2; do @ campaign designs/d.json --years 9 --report c.json || exit; done", 0,
-           "Report: c.json");
-    expect("@ init design designs/d.json --force --nodes P,Q && cat designs/d.json", 0, "\"P\"");
+    expect_has("for i in 1 2; do @ campaign designs/d.json --years 9 --report c.json || exit; done",
+               0, "Report: c.json");
+    expect_has("@ init design designs/d.json --force --nodes P,Q && cat designs/d.json", 0,
+               "\"P\"");
 }
 
 Test(outputs, test_replaces_its_own_stale_files_when_it_cannot_run)
@@ -205,7 +207,7 @@ Test(outputs, test_replaces_its_own_stale_files_when_it_cannot_run)
                                "j.xml && grep -q '^not ok 1' t.tap && xmllint --noout j.xml && "
                                "cat j.xml",
                        commands[i][0]);
-        expect(line, 0, commands[i][1]);
+        expect_has(line, 0, commands[i][1]);
     }
     expect_unchanged("echo '<?xml version=\"1.0\"?><testsuites/>' >j.xml; echo 'TAP version 13' >t",
                      "@ test nowhere --junit j.xml --tap t", 3, "are unchanged: j.xml, t\n");

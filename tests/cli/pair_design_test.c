@@ -15,20 +15,16 @@ struct row {
     const char *command, *has, *lacks;
 };
 
-static void expect(const struct row *rows, size_t count, int status)
+static void expect_rows(const struct row *rows, size_t count, int status)
 {
     for (const struct row *row = rows; row < rows + count; row++) {
-        struct outcome *outcome = shell(row->command);
-        const char *text = status == 0 ? outcome->out : outcome->err;
-        cr_expect_eq(outcome->status, status, "%s: %s", row->command, outcome->err);
-        cr_expect_not_null(strstr(text, row->has), "%s: %s%s", row->command, text, outcome->err);
-        cr_expect(row->lacks == NULL || strstr(text, row->lacks) == NULL, "%s: %s", row->command,
-                  text);
-        free(outcome);
+        const char *command = status == 0 ? row->command
+                                          : formatted("{ %s; } 2>&1 >o", row->command);
+        expect_lacks(command, status, row->has, row->lacks);
     }
 }
 
-#define EXPECT(rows, status) expect(rows, sizeof(rows) / sizeof *(rows), status)
+#define EXPECT(rows, status) expect_rows(rows, sizeof(rows) / sizeof *(rows), status)
 
 Test(pair_design, init_refuses_what_only_a_cluster_has)
 {

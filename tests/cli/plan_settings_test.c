@@ -13,23 +13,23 @@
 
 Test(plan_settings, of_a_group)
 {
-    expect("@ init design d.json --template sql --sql availability-group" PLAN RUN, 0,
-           "replica/AG1 on N2 has FailoverMode AUTOMATIC");
-    expect(REPLICA "FailoverMode=MANUAL", 1, "has FailoverMode MANUAL (expected: AUTOMATIC)");
-    expect(GROUP "RequiredSynchronizedSecondariesToCommit=1", 1, "ToCommit 1 (expected: 0)");
-    expect(GROUP "DbFailover=0", 1, "has DbFailover 0 (expected: 1)");
-    expect("cat p.md", 0, "availability_mode_desc, failover_mode_desc FROM");
-    expect("cat p.md", 0, "db_failover, required_synchronized_secondaries_to_commit");
+    expect_has("@ init design d.json --template sql --sql availability-group" PLAN RUN, 0,
+               "replica/AG1 on N2 has FailoverMode AUTOMATIC");
+    expect_has(REPLICA "FailoverMode=MANUAL", 1, "has FailoverMode MANUAL (expected: AUTOMATIC)");
+    expect_has(GROUP "RequiredSynchronizedSecondariesToCommit=1", 1, "ToCommit 1 (expected: 0)");
+    expect_has(GROUP "DbFailover=0", 1, "has DbFailover 0 (expected: 1)");
+    expect_has("cat p.md", 0, "availability_mode_desc, failover_mode_desc FROM");
+    expect_has("cat p.md", 0, "db_failover, required_synchronized_secondaries_to_commit");
 }
 
 Test(plan_settings, of_a_pair)
 {
-    expect("@ init design d.json --template failover-pair" PLAN RUN, 0, "has StartAtBoot 1");
-    expect(PAIR "AutomaticFailover=0", 1, "has AutomaticFailover 0 (expected: 1)");
-    expect(PAIR "Licensed=0", 1, "has Licensed 0 (expected: 1)");
-    expect(PAIR "ProcessPollInterval=0s", 1, "has ProcessPollInterval 0 s (expected: 30s)");
-    expect(PAIR "SplitBrainChecker=REC1", 1, "has SplitBrainChecker REC1 (expected: none)");
-    expect("cat p.md", 0, "failover = on, start at boot = on, process monitoring = on");
+    expect_has("@ init design d.json --template failover-pair" PLAN RUN, 0, "has StartAtBoot 1");
+    expect_has(PAIR "AutomaticFailover=0", 1, "has AutomaticFailover 0 (expected: 1)");
+    expect_has(PAIR "Licensed=0", 1, "has Licensed 0 (expected: 1)");
+    expect_has(PAIR "ProcessPollInterval=0s", 1, "has ProcessPollInterval 0 s (expected: 30s)");
+    expect_has(PAIR "SplitBrainChecker=REC1", 1, "has SplitBrainChecker REC1 (expected: none)");
+    expect_has("cat p.md", 0, "failover = on, start at boot = on, process monitoring = on");
 }
 
 #define EXPECTING(members)                                                                         \
@@ -37,13 +37,14 @@ Test(plan_settings, of_a_pair)
 
 Test(plan_settings, an_invalid_expectation_is_refused)
 {
-    expect("@ init design d.json --template sql --sql availability-group", 0, "");
-    expect(EXPECTING("resource: \"AG1\", property: \"DbFailover\""), 2, "\"value\"");
-    expect(EXPECTING("resource: \"AG1\", property: \"DbFailover\", value: 2"), 2,
-           "expect[0].value");
-    expect(EXPECTING("resource: \"SQL\", property: \"DbFailover\", value: 1"), 2,
-           "a property of this resource");
-    expect(EXPECTING("node: \"N1\", property: \"NodeWeight\", value: 1"), 2, "only allowed with");
-    expect(EXPECTING("resource: \"AG1\", property: \"DbFailover\", value: 1, atEnd: true"), 2,
-           "\"atEnd\" is not allowed");
+    expect_status("@ init design d.json --template sql --sql availability-group", 0);
+    expect_says(EXPECTING("resource: \"AG1\", property: \"DbFailover\""), 2, "\"value\"");
+    expect_says(EXPECTING("resource: \"AG1\", property: \"DbFailover\", value: 2"), 2,
+                "expect[0].value");
+    expect_says(EXPECTING("resource: \"SQL\", property: \"DbFailover\", value: 1"), 2,
+                "a property of this resource");
+    expect_says(EXPECTING("node: \"N1\", property: \"NodeWeight\", value: 1"), 2,
+                "only allowed with");
+    expect_says(EXPECTING("resource: \"AG1\", property: \"DbFailover\", value: 1, atEnd: true"), 2,
+                "\"atEnd\" is not allowed");
 }

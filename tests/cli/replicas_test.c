@@ -26,21 +26,6 @@ struct row {
     const char *command, *text;
 };
 
-/* Returns the lines of its errors. */
-static int expect(struct row row, int status)
-{
-    struct outcome *outcome = shell(row.command);
-    int lines = 0;
-    cr_expect_eq(outcome->status, status, "%s: %d %s", row.command, outcome->status, outcome->err);
-    cr_expect(strstr(outcome->out, row.text) != NULL || strstr(outcome->err, row.text) != NULL,
-              "%s lacks \"%s\": %s%s", row.command, row.text, outcome->out, outcome->err);
-    for (const char *at = outcome->err; *at != '\0'; at++) {
-        lines += *at == '\n';
-    }
-    free(outcome);
-    return lines;
-}
-
 Test(replicas, an_invalid_group_gets_one_error)
 {
     static const struct row rows[] = {
@@ -69,7 +54,10 @@ Test(replicas, an_invalid_group_gets_one_error)
         REFUSED(AG1("PossibleOwners=[N1]"), "Remove \"PossibleOwners\""),
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        cr_expect_eq(expect(rows[i], 2), 1, "%s", rows[i].command);
+        struct outcome *outcome = shell(rows[i].command);
+        expect_outcome(outcome, (struct expected){.status = 2, .says = {rows[i].text}});
+        cr_expect_eq(strchr(outcome->err, '\n'), strrchr(outcome->err, '\n'), "%s", outcome->err);
+        free(outcome);
     }
 }
 
@@ -113,16 +101,15 @@ Test(replicas, a_result_says_why_the_group_did_not_help)
         {FAILS("RemoveLogin N2"), "At risk: The application's login is missing on N2"},
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        (void)expect(rows[i], 0);
+        expect_has(rows[i].command, 0, rows[i].text);
     }
 }
 
 Test(replicas, a_comparison_names_the_new_risks)
 {
-    (void)expect((struct row){"@ compare " CS_SOURCE_DIR "/scenarios/designs/xprotect.json " DESIGN
-                              " --years 50 --width 1000",
-                              "B: Ask Milestone whether it supports"},
-                 0);
+    expect_has("@ compare " CS_SOURCE_DIR "/scenarios/designs/xprotect.json " DESIGN
+               " --years 50 --width 1000",
+               0, "B: Ask Milestone whether it supports");
 }
 
 Test(replicas, an_operator_fails_back_from_a_primary_that_the_application_cannot_use)
@@ -134,49 +121,40 @@ Test(replicas, an_operator_fails_back_from_a_primary_that_the_application_cannot
             command, sizeof command,
             "@ campaign %s --years 40 --service 'Log in' %s | grep -E 'Availability: 99\\.[89]'",
             DESIGN, faults[i]);
-        (void)expect((struct row){command, "Availability: 99."}, 0);
+        expect_has(command, 0, "Availability: 99.");
     }
 }
 
 Test(replicas, init_keeps_to_what_an_old_version_has)
 {
-    (void)expect((struct row){"@ init design d.json --template sql --sql availability-group "
-                              "--sql-version 2014 --nodes A,B,C && @ check d.json",
-                              "no errors"},
-                 0);
+    expect_has("@ init design d.json --template sql --sql availability-group "
+               "--sql-version 2014 --nodes A,B,C && @ check d.json",
+               0, "no errors");
 }
 
 Test(replicas, a_diagram_has_the_secondary)
 {
-    (void)expect(
-        (struct row){
-            FAILS("FailReplicaDisk N2") " --report r.html && grep -o '>AG1 replica<' r.html",
-            ">AG1 replica<"},
-        0);
+    expect_has(FAILS("FailReplicaDisk N2") " --report r.html && grep -o '>AG1 replica<' r.html", 0,
+               ">AG1 replica<");
 }
 
 Test(replicas, a_manual_or_asynchronous_pair_is_no_error)
 {
-    (void)expect((struct row){"@ check " DESIGN MANUAL ASYNCHRONOUS " --width 1000",
-                              "AG1 cannot fail over automatically"},
-                 0);
+    expect_has("@ check " DESIGN MANUAL ASYNCHRONOUS " --width 1000", 0,
+               "AG1 cannot fail over automatically");
 }
 
 Test(replicas, a_data_loss_target_judges_a_forced_failover)
 {
-    (void)expect(
-        (struct row){SCENE("not-synchronized") " --target 'SQL Server=data loss 19m'", "20 min"},
-        1);
-    (void)expect(
-        (struct row){SCENE("not-synchronized") " --target 'SQL Server=data loss 21m'", "20 min"},
-        0);
+    expect_has(SCENE("not-synchronized") " --target 'SQL Server=data loss 19m'", 1, "20 min");
+    expect_has(SCENE("not-synchronized") " --target 'SQL Server=data loss 21m'", 0, "20 min");
 }
 
 Test(replicas, log_that_only_a_lost_disk_had_counts_as_lost)
 {
 #define DISK_LOST FAILS("FailReplicaDisk N1") " --target 'Configuration=data loss 1h'"
-    (void)expect((struct row){DISK_LOST GROUP("Replicas[1].SuspendedFor=2h"), "2 h 10 min"}, 1);
-    (void)expect((struct row){DISK_LOST, "The target is met"}, 0);
+    expect_has(DISK_LOST GROUP("Replicas[1].SuspendedFor=2h"), 1, "2 h 10 min");
+    expect_has(DISK_LOST, 0, "The target is met");
 }
 
 Test(replicas, each_latent_fault_has_a_remedy_that_removes_its_outage)
@@ -194,29 +172,27 @@ Test(replicas, each_latent_fault_has_a_remedy_that_removes_its_outage)
         CURED("FailReplicaDisk N1", AG1("DbFailover=0"), "ag-db-failover:AG1"),
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        (void)expect(rows[i], 0);
+        expect_has(rows[i].command, 0, rows[i].text);
     }
 }
 
 Test(replicas, a_group_removes_the_downtime_of_shared_storage)
 {
-    (void)expect((struct row){"@ init design a.json --template xprotect && @ init design b.json "
-                              "--template xprotect --sql availability-group && @ check b.json && "
-                              "@ compare a.json b.json --years 500 --width 1000",
-                              "Main difference: storage failure"},
-                 0);
+    expect_has("@ init design a.json --template xprotect && @ init design b.json "
+               "--template xprotect --sql availability-group && @ check b.json && "
+               "@ compare a.json b.json --years 500 --width 1000",
+               0, "Main difference: storage failure");
 }
 
 Test(replicas, a_report_lists_the_replicas_and_refers_to_milestone)
 {
-    (void)expect((struct row){FAILS("PowerLoss N1") " --report r.md >o; cat r.md",
-                              "AG1: N1, N2 (synchronous, automatic failover). Ask Milestone"},
-                 0);
+    expect_has(FAILS("PowerLoss N1") " --report r.md >o; cat r.md", 0,
+               "AG1: N1, N2 (synchronous, automatic failover). Ask Milestone");
 }
 
 Test(replicas, a_blocked_endpoint_outlasts_a_restart)
 {
     const struct row row = {FAILS("BlockEndpoint N2") " --fault 'Install-Updates N2 after 20m'",
                             "The replica on N2 is not synchronized"};
-    (void)expect(row, 0);
+    expect_has(row.command, 0, row.text);
 }

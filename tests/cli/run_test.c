@@ -179,9 +179,9 @@ Test(run, the_same_seed_gives_the_same_bytes_and_stands_in_the_trace)
 
 Test(run, the_command_that_repeats_a_run_repeats_it)
 {
-    struct outcome *outcome = shell(
-        "@ run " SCENARIO " --seed 5 --until 15m --details >a; b=$?; "
-        "c=$(sed -n 's/^  clustersim run/run/p' a); eval \"@ $c --details\" >d; cmp a d");
+    struct outcome *outcome = shell("@ run " SCENARIO " --seed 5 --until 15m --details >a; b=$?; "
+                                    "c=$(sed -n 's/^  clustersim run/run/p' a); eval \"@ $c "
+                                    "--details\" >d; test -s a && cmp a d");
     cr_expect_eq(outcome->status, 0, "%s%s", outcome->out, outcome->err);
     free(outcome);
 }

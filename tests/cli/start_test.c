@@ -37,7 +37,7 @@ static void drop(struct heard *heard)
     cs_text_free(&heard->why);
 }
 
-static void expect(const char *script, bool good, const char *out, const char *why)
+static void expect_started(const char *script, bool good, const char *out, const char *why)
 {
     struct heard heard = start(script, NULL, 60 * CS_SECOND);
     cr_expect_eq(heard.good, good, "%s", script);
@@ -48,13 +48,14 @@ static void expect(const char *script, bool good, const char *out, const char *w
 
 Test(start, an_end_is_told_as_it_was)
 {
-    expect("echo yes", true, "yes\n", "");
-    expect("echo a warning >&2; echo yes", true, "yes\n", "");
-    expect("exit 3", false, "", "sh failed with exit status 3");
-    expect("echo x >&2; echo line 2 is bad >&2; echo >&2; echo ' ' >&2; exit 1", false, "",
-           "sh failed with exit status 1: line 2 is bad");
-    expect("kill -KILL $$", false, "", "sh was terminated by signal 9");
-    expect("exec 0<&- 1>&- 2>&-; sleep 0.05; exit 7", false, "", "sh failed with exit status 7");
+    expect_started("echo yes", true, "yes\n", "");
+    expect_started("echo a warning >&2; echo yes", true, "yes\n", "");
+    expect_started("exit 3", false, "", "sh failed with exit status 3");
+    expect_started("echo x >&2; echo line 2 is bad >&2; echo >&2; echo ' ' >&2; exit 1", false, "",
+                   "sh failed with exit status 1: line 2 is bad");
+    expect_started("kill -KILL $$", false, "", "sh was terminated by signal 9");
+    expect_started("exec 0<&- 1>&- 2>&-; sleep 0.05; exit 7", false, "",
+                   "sh failed with exit status 7");
 }
 
 Test(start, what_is_not_there_is_one_sentence)
@@ -128,7 +129,7 @@ Test(start, who_is_not_done_in_time_is_ended_with_all_that_he_started)
 Test(start, one_after_the_other)
 {
     for (int i = 0; i < 20; i++) {
-        expect("cat; echo yes", true, "yes\n", "");
+        expect_started("cat; echo yes", true, "yes\n", "");
     }
 }
 

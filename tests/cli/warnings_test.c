@@ -18,34 +18,34 @@ Test(warnings, every_command_shows_them_once_on_its_first_screen)
 {
     write_scenario("s.json", "1h", LOSS_OF_A, CANNOT_FAIL);
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
-        expect_of(0, "1\n", "@ %s 2>&1 | grep -c 'Warning: s.json:1:'", commands[i]);
-        expect_of(0, "warnings\":[\"s.json:1:", "@ %s --json | tail -n 1 | tail -c 400",
-                  commands[i]);
+        expect_is(formatted("@ %s 2>&1 | grep -c 'Warning: s.json:1:'", commands[i]), 0, "1\n");
+        expect_has(formatted("@ %s --json | tail -n 1 | tail -c 400", commands[i]), 0,
+                   "warnings\":[\"s.json:1:");
     }
 }
 
 Test(warnings, without_a_screen_they_go_to_standard_error)
 {
     write_scenario("s.json", "1h", LOSS_OF_A, CANNOT_FAIL);
-    expect_of(0, "warning: s.json:1:", "@ run s.json --quiet 2>&1 >/dev/null");
-    expect_of(0, "warning: s.json:1:", "@ test s.json --tap - 2>&1 >/dev/null");
-    expect_of(1, "0\n", "@ run s.json --trace - 2>/dev/null | grep -c 'cannot fail'");
+    expect_has("@ run s.json --quiet 2>&1 >/dev/null", 0, "warning: s.json:1:");
+    expect_has("@ test s.json --tap - 2>&1 >/dev/null", 0, "warning: s.json:1:");
+    expect_lacks("@ run s.json --trace - 2>/dev/null", 0, "run.end", "cannot fail");
 }
 
 Test(warnings, strict_fails_on_them)
 {
     write_scenario("s.json", "1h", LOSS_OF_A, CANNOT_FAIL);
-    expect_of(0, "PASSED", "@ test s.json");
-    expect_of(1, "clustersim test s.json --strict", "@ test s.json --strict --junit j.xml");
-    expect_of(0, "type=\"warning\"", "cat j.xml");
+    expect_has("@ test s.json", 0, "PASSED");
+    expect_has("@ test s.json --strict --junit j.xml", 1, "clustersim test s.json --strict");
+    expect_has("cat j.xml", 0, "type=\"warning\"");
     write_scenario("s.json", "1h", LOSS_OF_A, OUTAGE_AT_MOST("5m"));
-    expect_of(0, "PASSED", "@ test s.json --strict");
+    expect_has("@ test s.json --strict", 0, "PASSED");
 }
 
 Test(warnings, displace_nothing)
 {
     write_scenario("s.json", "1h", LOSS_OF_A, CANNOT_FAIL);
-    expect_of(0, "", "@ run s.json --runs 1 | sed '/^Warning/,$d' >with");
+    expect_status("@ run s.json --runs 1 | sed '/^Warning/,$d' >with", 0);
     write_scenario("s.json", "1h", LOSS_OF_A, OUTAGE_AT_MOST("5m"));
-    expect_of(0, "", "@ run s.json --runs 1 | diff - with");
+    expect_status("@ run s.json --runs 1 | diff - with && test -s with", 0);
 }

@@ -195,24 +195,17 @@ Test(compare, what_has_nothing_in_common_is_not_compared)
 static void expect_mistakes(const char *const cases[][2], size_t count)
 {
     for (size_t i = 0; i < count; i++) {
-        struct outcome *outcome = shell(cases[i][0]);
-        cr_expect_eq(outcome->status, 2, "%s: %d", cases[i][0], outcome->status);
-        cr_expect_not_null(strstr(outcome->err, cases[i][1]), "%s: %s", cases[i][0], outcome->err);
-        cr_expect_str_eq(outcome->out, "");
-        free(outcome);
+        expect_that(cases[i][0], .status = 2, .is = "", .says = {cases[i][1]});
     }
 }
 
 /* A contract that says four hours is nobody's mistake: the chain takes them for random ones. */
 Test(campaign, repairs_that_always_take_as_long_raise_no_alarm)
 {
-    struct outcome *outcome = shell("@ campaign " GUIDE " --years 10000 --quiet "
-                                    "--set Failures.Defaults=false "
-                                    "--set 'Failures.NetworkFailure.Every=exponential(2y)' "
-                                    "--set Failures.NetworkFailure.Repair=4h");
-    cr_expect_eq(outcome->status, 0, "%s%s", outcome->out, outcome->err);
-    cr_expect_null(strstr(outcome->out, "Do not rely"), "%s", outcome->out);
-    free(outcome);
+    expect_lacks("@ campaign " GUIDE " --years 10000 --quiet --set Failures.Defaults=false "
+                 "--set 'Failures.NetworkFailure.Every=exponential(2y)' "
+                 "--set Failures.NetworkFailure.Repair=4h",
+                 0, "Availability", "Do not rely");
 }
 
 /* One crash a year, which the cluster finds within 5 s and leaves to the operator. */

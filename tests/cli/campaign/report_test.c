@@ -34,21 +34,15 @@ static struct outcome *report(size_t kind, const char *options, const char *then
     return shell(command);
 }
 
-static void expect(const struct outcome *outcome, int status, const char *out, const char *err)
-{
-    cr_expect_eq(outcome->status, status, "%d: %s", outcome->status, outcome->err);
-    cr_expect_not_null(strstr(outcome->out, out), "lacks %s: %.2000s", out, outcome->out);
-    cr_expect_not_null(strstr(outcome->err, err), "lacks %s: %s", err, outcome->err);
-}
-
 Test(sizing_report, a_page_and_a_spreadsheet_of_each)
 {
     for (size_t i = 0; i < CS_LEN(kinds); i++) {
         struct outcome *outcome = report(i, "--report x.html --report x.csv",
                                          "grep '<title>' x.html; tail -n 1 x.html; cat x.csv");
-        expect(outcome, 0, kinds[i].title, "");
-        expect(outcome, 0, "</html>\n\"design\",\"value\",", "");
-        expect(outcome, 0, kinds[i].row, "");
+        expect_outcome(outcome, (struct expected){.status = 0, .has = {kinds[i].title}});
+        expect_outcome(outcome,
+                       (struct expected){.status = 0, .has = {"</html>\n\"design\",\"value\","}});
+        expect_outcome(outcome, (struct expected){.status = 0, .has = {kinds[i].row}});
         free(outcome);
     }
 }
@@ -61,8 +55,8 @@ Test(sizing_report, only_the_full_report_has_our_notation_and_no_title_is_repeat
     for (size_t i = 0; i < CS_LEN(kinds); i++) {
         struct outcome *plain = report(i, "--report x.md >/dev/null", count);
         struct outcome *full = report(i, "--full --report x.md >/dev/null", count);
-        expect(plain, 0, "1\n0\n", "");
-        expect(full, 0, "0\n0\n", "");
+        expect_outcome(plain, (struct expected){.status = 0, .is = "1\n0\n"});
+        expect_outcome(full, (struct expected){.status = 0, .is = "0\n0\n"});
         free(plain);
         free(full);
     }
@@ -72,8 +66,10 @@ Test(sizing_report, a_wrong_ending_is_refused_before_anything_is_simulated)
 {
     for (size_t i = 0; i < CS_LEN(kinds); i++) {
         struct outcome *outcome = report(i, "--report x.csv --report x.odt", "ls");
-        expect(outcome, 2, "",
-               "--report \"x.odt\": unknown format; expected a file name ending in .html, .pdf");
+        expect_outcome(outcome,
+                       (struct expected){.status = 2,
+                                         .says = {"--report \"x.odt\": unknown format; expected a "
+                                                  "file name ending in .html, .pdf"}});
         cr_expect_str_eq(outcome->out, "");
         free(outcome);
     }
@@ -90,13 +86,19 @@ Test(sizing_report, a_picture_of_something_else_is_refused)
         char option[64];
         (void)snprintf(option, sizeof option, "--report %s", cases[i].file);
         struct outcome *outcome = report(cases[i].kind, option, "ls");
-        expect(outcome, 2, "", ": unknown format; expected a file name ending in .html, .pdf");
+        expect_outcome(
+            outcome, (struct expected){
+                         .status = 2,
+                         .says = {": unknown format; expected a file name ending in .html, .pdf"}});
         free(outcome);
     }
     struct outcome *outcome = shell(
         "@ run " CS_SOURCE_DIR "/scenarios/nodes/node-restart.json --quiet --report x.nines.svg");
-    expect(outcome, 2, "",
-           "--report \"x.nines.svg\": unknown format; expected a file name ending in");
+    expect_outcome(
+        outcome,
+        (struct expected){
+            .status = 2,
+            .says = {"--report \"x.nines.svg\": unknown format; expected a file name ending in"}});
     free(outcome);
 }
 
@@ -104,7 +106,11 @@ Test(sizing_report, a_folder_that_is_not_there_keeps_no_other_report_from_being_
 {
     for (size_t i = 0; i < CS_LEN(kinds); i++) {
         struct outcome *outcome = report(i, "--report no/x.html --report y.csv", "ls");
-        expect(outcome, 3, "y.csv\n", "cannot write to no/x.html: no such file or directory");
+        expect_outcome(
+            outcome,
+            (struct expected){.status = 3,
+                              .has = {"y.csv\n"},
+                              .says = {"cannot write to no/x.html: no such file or directory"}});
         cr_expect_not_null(strstr(outcome->out, "log-in"), "the answer is told: %s", outcome->out);
         free(outcome);
     }

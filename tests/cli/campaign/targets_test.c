@@ -11,36 +11,22 @@
 #define GUIDE        AVAILABILITY "guide.json"
 #define YEARS        SIZED(" --years 1000 ", " --years 200 ")
 
-/* Runs it; each text must be in what it prints. */
-static void expect(const char *command, const char *const *texts)
-{
-    struct outcome *outcome = shell(command);
-    cr_expect_eq(outcome->status, 0, "%s: %d %s", command, outcome->status, outcome->err);
-    for (; *texts != NULL; texts++) {
-        cr_expect_not_null(strstr(outcome->out, *texts), "%s lacks \"%s\": %s", command, *texts,
-                           outcome->out);
-    }
-    free(outcome);
-}
-
-#define EXPECT(command, ...) expect(command, (const char *const[]){__VA_ARGS__, NULL})
-
 Test(years_targets, are_the_headline_of_a_campaign)
 {
-    EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99%'",
-           "Log-in meets its target of 99 %: 4 h ", "  Met\n");
-    EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.99%' --target 'API=99.99%'",
-           "Log-in misses its target of 99.99 %: 4 h ", " Both targets missed.",
-           "  Missed by 3 h ");
-    EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.95%' --method plain",
-           "Log-in is too close to its target of 99.95 % to decide: ",
-           " simulated years would decide.", "  Undecided\n");
-    EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.9%'", ", but not with all plausible",
-           "  Met, uncertain\n");
+    expect_has("@ campaign " GUIDE YEARS "--target 'Log in=99%'", 0,
+               "Log-in meets its target of 99 %: 4 h ", "  Met\n");
+    expect_has("@ campaign " GUIDE YEARS "--target 'Log in=99.99%' --target 'API=99.99%'", 0,
+               "Log-in misses its target of 99.99 %: 4 h ", " Both targets missed.",
+               "  Missed by 3 h ");
+    expect_has("@ campaign " GUIDE YEARS "--target 'Log in=99.95%' --method plain", 0,
+               "Log-in is too close to its target of 99.95 % to decide: ",
+               " simulated years would decide.", "  Undecided\n");
+    expect_has("@ campaign " GUIDE YEARS "--target 'Log in=99.9%'", 0,
+               ", but not with all plausible", "  Met, uncertain\n");
     /* the one that is missed, whatever the campaign is about */
-    EXPECT("@ campaign " GUIDE YEARS
-           "--target 'Log in=99%' --target 'Mobile and web=99.99%' --width 200",
-           "Mobile and web access misses its target of 99.99 %: ", "1 of 2 targets missed.");
+    expect_has("@ campaign " GUIDE YEARS
+               "--target 'Log in=99%' --target 'Mobile and web=99.99%' --width 200",
+               0, "Mobile and web access misses its target of 99.99 %: ", "1 of 2 targets missed.");
 }
 
 /* The design's short form, and both kinds of targets in any order. */
@@ -53,22 +39,23 @@ Test(years_targets, of_both_kinds_stand_together)
         "@ campaign " GUIDE YEARS
         "--set 'Targets={\"Log in\":\"5m\"}' --target 'Log in=99.99%' --details"};
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i += SIZED(1, 3)) {
-        EXPECT(commands[i], "\nBoth targets missed ", "  99.99 %  Missed by ", "  Missed in ",
-               "  outages up to 5 min  ");
+        expect_has(commands[i], 0, "\nBoth targets missed ", "  99.99 %  Missed by ",
+                   "  Missed in ", "  outages up to 5 min  ");
     }
-    EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=5m'",
-           " last longer than the target of 5 min.\n", "  Outages per");
+    expect_has("@ campaign " GUIDE YEARS "--target 'Log in=5m'", 0,
+               " last longer than the target of 5 min.\n", "  Outages per");
     /* a target that is met doesn't hide one that is missed */
-    EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=5m' --target 'Log in=99%' --json | jq -r "
-           "'.screen.headline, .screen.targets, .targets[0].result, .targets[0].outageResult'",
-           " last longer than the target of 5 min.\n1 of 2 targets missed\nmet\nmissed\n");
+    expect_has("@ campaign " GUIDE YEARS
+               "--target 'Log in=5m' --target 'Log in=99%' --json | jq -r "
+               "'.screen.headline, .screen.targets, .targets[0].result, .targets[0].outageResult'",
+               0, " last longer than the target of 5 min.\n1 of 2 targets missed\nmet\nmissed\n");
 }
 
 /* What the storage does counts for its own target: most long outages are its. */
 Test(years_targets, can_differ_by_type_of_failure)
 {
-    EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=5m, storage 1d' --details --width 999",
-           "  outages up to 5 min  ", "  outages up to 1 d (storage failure)  ");
+    expect_has("@ campaign " GUIDE YEARS "--target 'Log in=5m, storage 1d' --details --width 999",
+               0, "  outages up to 5 min  ", "  outages up to 1 d (storage failure)  ");
     struct outcome *outcome = shell(
         "share() { @ campaign " GUIDE YEARS "--json --target \"$1\" | "
         "jq -c '.targets[0] | [.longerShare, .longestOutageAfter_us.storage, .dataLoss_us, "
@@ -86,9 +73,9 @@ Test(years_targets, can_differ_by_type_of_failure)
 
 Test(years_targets, say_which_assumption_decides)
 {
-    EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.96%' --width 999",
-           "rates give 3 to 15 h a year, and meet the target in 1 of 10 cases.",
-           "Find out first: the time between storage failures (assumed: 5 years).");
+    expect_has("@ campaign " GUIDE YEARS "--target 'Log in=99.96%' --width 999", 0,
+               "rates give 3 to 15 h a year, and meet the target in 1 of 10 cases.",
+               "Find out first: the time between storage failures (assumed: 5 years).");
 }
 
 Test(years_targets, are_in_files_and_survive_a_merge)
@@ -112,25 +99,26 @@ Test(years_targets, are_in_files_and_survive_a_merge)
 Test(years_targets, tell_designs_and_values_apart)
 {
 #define BOTH GUIDE " " AVAILABILITY "redundant-storage.json" YEARS "--target 'Log in=99.96%'"
-    EXPECT("@ compare " BOTH " --width 200", " 99.96 % (3 h 30 min) ", " Missed by ",
-           " Met, uncertain (met in ");
-    EXPECT("@ compare " BOTH " --quiet --width 999", "A: Log in  99.96 % (3 h 30 min)  Missed by ",
-           "B: Log in  99.96 % (3 h 30 min)  Met, uncertain");
+    expect_has("@ compare " BOTH " --width 200", 0, " 99.96 % (3 h 30 min) ", " Missed by ",
+               " Met, uncertain (met in ");
+    expect_has("@ compare " BOTH " --quiet --width 999", 0,
+               "A: Log in  99.96 % (3 h 30 min)  Missed by ",
+               "B: Log in  99.96 % (3 h 30 min)  Met, uncertain");
     /* a design without targets is measured by those of the first */
-    EXPECT("jq '.design = \"" AVAILABILITY
-           "\" + .design | .targets = {\"Log in\": {\"Availability\": "
-           "99.999}}' " GUIDE " >own.json && @ compare own.json " AVAILABILITY
-           "redundant-storage.json --years 300 --quiet --width 999",
-           "A: Log in  99.999 % ", "B: Log in  99.999 % ");
+    expect_has("jq '.design = \"" AVAILABILITY
+               "\" + .design | .targets = {\"Log in\": {\"Availability\": "
+               "99.999}}' " GUIDE " >own.json && @ compare own.json " AVAILABILITY
+               "redundant-storage.json --years 300 --quiet --width 999",
+               0, "A: Log in  99.999 % ", "B: Log in  99.999 % ");
 #define SWEEP                                                                                      \
     "@ sweep " GUIDE " --years 300 --vary "                                                        \
     "'Failures.StorageFailure.Every=exponential(1y),exponential(5y),exponential(25y)' --quiet "    \
     "--width 999 --target 'Log in="
-    EXPECT(SWEEP "99.95%'",
-           "Met, uncertain: exponential(25y). Missed: exponential(1y) and exponential(5y)\n");
-    EXPECT(SWEEP "99.96%' --method plain", "  Undecided: exponential(25y). Missed: ");
-    EXPECT(SWEEP "99%'", "99 % (3 d 16 h)  Met, with every value\n");
-    EXPECT(SWEEP "99.999%'", "99.999 % (5 min 15 s)  At best: Missed by ");
+    expect_has(SWEEP "99.95%'", 0,
+               "Met, uncertain: exponential(25y). Missed: exponential(1y) and exponential(5y)\n");
+    expect_has(SWEEP "99.96%' --method plain", 0, "  Undecided: exponential(25y). Missed: ");
+    expect_has(SWEEP "99%'", 0, "99 % (3 d 16 h)  Met, with every value\n");
+    expect_has(SWEEP "99.999%'", 0, "99.999 % (5 min 15 s)  At best: Missed by ");
 }
 
 Test(years_targets, fit_the_first_screen)
@@ -166,11 +154,12 @@ Test(years_targets, fit_the_first_screen)
  * downtime than a failure costs at once. The campaign is about the strictest target. */
 Test(years_targets, other_failure_rates_range_around_the_downtime)
 {
-    EXPECT("@ campaign " GUIDE YEARS "--target 'API=99%; Live and playback=99.99%' --json | jq -r '"
-           ".headline as $about | .services[] as $s | select($s.id == $about) | .headline, "
-           "(.doubtLowYear_us < $s.downtimeYear_us.value * 0.8), "
-           "(.doubtHighYear_us > $s.downtimeYear_us.value * 1.5)'",
-           "client/Live and playback\ntrue\ntrue\n");
+    expect_is("@ campaign " GUIDE YEARS
+              "--target 'API=99%; Live and playback=99.99%' --json | jq -r '"
+              ".headline as $about | .services[] as $s | select($s.id == $about) | .headline, "
+              "(.doubtLowYear_us < $s.downtimeYear_us.value * 0.8), "
+              "(.doubtHighYear_us > $s.downtimeYear_us.value * 1.5)'",
+              0, "client/Live and playback\ntrue\ntrue\n");
 }
 
 Test(years_targets, a_rare_miss_says_whether_a_single_failure_has_it)

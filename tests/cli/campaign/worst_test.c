@@ -22,29 +22,32 @@
 
 Test(worst, a_trace_has_the_outage_that_it_is_kept_for)
 {
-    expect(DESIGN "@ campaign d.json --years 200 --replication 365d --method plain --json "
-                  "--keep-worst 3 --traces kept >json && ls kept | wc -l",
-           0, "3");
-    expect(COMPARE, 0, "3");
+    expect_is(DESIGN "@ campaign d.json --years 200 --replication 365d --method plain --json "
+                     "--keep-worst 3 --traces kept >json && ls kept | wc -l",
+              0, "3\n");
+    expect_is(COMPARE, 0, "3\n");
 }
 
 Test(worst, so_it_is_where_outages_are_rare)
 {
-    expect(DESIGN "@ campaign d.json --years 200 --replication 365d --method splitting --json "
-                  "--keep-worst 3 >json; ls worst-* | wc -l",
-           0, "3");
-    expect(COMPARE, 0, "3");
+    expect_is(DESIGN "@ campaign d.json --years 200 --replication 365d --method splitting --json "
+                     "--keep-worst 3 >json; ls worst-* | wc -l",
+              0, "3\n");
+    expect_is(COMPARE, 0, "3\n");
 }
 
 Test(worst, where_to_and_how_many)
 {
-    expect(DESIGN "@ campaign d.json --years 5 --traces x", 2, "--traces requires --keep-worst K");
-    expect("@ campaign d.json --years 5 --keep-worst 17", 2, "from 1 to 16");
-    expect("@ campaign d.json --years 5 --keep-worst 1 --traces a/b", 3, "create the folder a/b");
-    expect("@ campaign d.json --years 5 --part p --keep-worst 1", 2,
-           "use it with clustersim merge");
-    expect("@ campaign d.json --years 5 --json --keep-worst 1 >json && @ campaign d.json --years 5 "
-           "--part p && mv worst-1.jsonl one && @ merge p --json --keep-worst 1 | cmp - json && "
-           "cmp one worst-1.jsonl && echo same",
-           0, "same");
+    expect_says(DESIGN "@ campaign d.json --years 5 --traces x", 2,
+                "--traces requires --keep-worst K");
+    expect_says("@ campaign d.json --years 5 --keep-worst 17", 2, "from 1 to 16");
+    expect_says("@ campaign d.json --years 5 --keep-worst 1 --traces a/b", 3,
+                "create the folder a/b");
+    expect_says("@ campaign d.json --years 5 --part p --keep-worst 1", 2,
+                "use it with clustersim merge");
+    expect_is(
+        "@ campaign d.json --years 5 --json --keep-worst 1 >json && @ campaign d.json --years 5 "
+        "--part p && mv worst-1.jsonl one && @ merge p --json --keep-worst 1 | cmp - json && "
+        "cmp one worst-1.jsonl && echo same",
+        0, "same\n");
 }

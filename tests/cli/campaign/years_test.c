@@ -16,62 +16,53 @@
     "\"Quorum\":{\"QuorumType\":\"NodeMajority\"},\"Failures\":{\"Defaults\":false,"               \
     "\"SitePower\":{\"Every\":\"exponential(1y)\",\"Repair\":\"1h\"}}}' >pair.json; "
 
-static void expect(const char *command, int status, const char *said, const char *not_said)
-{
-    struct outcome *outcome = shell(command);
-    cr_expect_eq(outcome->status, status, "%s: %d\n%s%s", command, outcome->status, outcome->out,
-                 outcome->err);
-    cr_expect(said == NULL || strstr(outcome->out, said) != NULL, "%s\n%s", said, outcome->out);
-    cr_expect(not_said == NULL || strstr(outcome->out, not_said) == NULL, "%s\n%s", not_said,
-              outcome->out);
-    free(outcome);
-}
-
 /* Whoever has the design of a file called so can paste them. */
 Test(years, the_examples_of_the_help_can_be_run)
 {
-    expect("cp " DESIGN " design.json; n=0; for c in campaign compare sweep; do "
-           "@ $c --help | sed -n 's/^  clustersim \\([a-z]* design.json.*\\)/\\1/p' >lines; "
-           "while IFS= read -r line; do n=$((n + 1)); "
-           "eval \"@ $line --years 10\" >out 2>err; "
-           "test $? = 2 && echo \"$line\" && cat err; done <lines; done; echo $n examples",
-           0, "examples", "expected");
+    expect_is("cp " GUIDE
+              " design.json; n=0; for c in campaign compare sweep; do @ $c --help | sed -n 's/^  "
+              "clustersim \\([a-z]* design.json.*\\)/\\1/p' >lines; while IFS= read -r line; do "
+              "n=$((n + 1)); eval \"@ $line --years 10\" >out 2>err; test $? = 2 && echo \"$line\" "
+              "&& cat err; done <lines; done; test $n -ge 3",
+              0, "");
 }
 
 /* It serves nobody, so it is never out, whatever happens to the cluster. */
 Test(years, a_role_without_resources_is_not_told)
 {
-    expect(PAIR "@ campaign pair.json --years 20 --details", 0, "cluster PAIR", "Cluster Group");
-    expect("@ compare pair.json pair.json --years 20 --verbose", 0, "cluster PAIR",
-           "Cluster Group");
+    expect_lacks(PAIR "@ campaign pair.json --years 20 --details", 0, "cluster PAIR",
+                 "Cluster Group");
+    expect_lacks("@ compare pair.json pair.json --years 20 --verbose", 0, "cluster PAIR",
+                 "Cluster Group");
 }
 
 Test(years, a_service_is_called_as_reports_call_it)
 {
-    expect("@ campaign " GUIDE " --years 20 --quiet --service 'role Cluster Group'", 0,
-           "Availability of role Cluster Group: ", NULL);
-    expect("@ campaign " GUIDE " --years 20 --quiet --service 'node Cluster2'", 0,
-           "Availability of node Cluster2: ", NULL);
-    expect("@ campaign " GUIDE " --years 20 --quiet --service 'cluster XProtectCluster'", 0,
-           "cluster XProtectCluster", NULL);
-    expect("@ campaign " GUIDE " --years 20 --quiet --service 'node Cluster Group'", 2, NULL, NULL);
+    expect_has("@ campaign " GUIDE " --years 20 --quiet --service 'role Cluster Group'", 0,
+               "Availability of role Cluster Group: ");
+    expect_has("@ campaign " GUIDE " --years 20 --quiet --service 'node Cluster2'", 0,
+               "Availability of node Cluster2: ");
+    expect_has("@ campaign " GUIDE " --years 20 --quiet --service 'cluster XProtectCluster'", 0,
+               "cluster XProtectCluster");
+    expect_status("@ campaign " GUIDE " --years 20 --quiet --service 'node Cluster Group'", 2);
 }
 
 Test(years, no_heading_ends_inside_of_a_word)
 {
-    expect("@ sweep " GUIDE " --years 20 --width 80 --details --vary "
-           "'Groups[Milestone XProtect Management Server].FailoverThreshold=1,2'",
-           0, "\n  Failover  ", "FailoverT ");
+    expect_lacks("@ sweep " GUIDE " --years 20 --width 80 --details --vary "
+                 "'Groups[Milestone XProtect Management Server].FailoverThreshold=1,2'",
+                 0, "\n  Failover  ", "FailoverT ");
 }
 
 /* Nothing is assumed where the design says how wrong each number may be. */
 Test(years, what_is_in_doubt_is_not_called_assumed)
 {
-    expect(PAIR "sed 's/\"Every\"/\"Doubt\":2,\"Every\"/; "
-                "s/\"Failures\"/\"OperatorReaction\":\"9m\",&/' pair.json >doubt.json; "
-                "@ campaign doubt.json --years 20 --width 1000 --details",
-           0, "(uncertain: 1 year). It alone moves the downtime of Cluster PAIR from 30 min to 2 h",
-           "(assumed");
+    expect_lacks(
+        PAIR "sed 's/\"Every\"/\"Doubt\":2,\"Every\"/; "
+             "s/\"Failures\"/\"OperatorReaction\":\"9m\",&/' pair.json >doubt.json; "
+             "@ campaign doubt.json --years 20 --width 1000 --details",
+        0, "(uncertain: 1 year). It alone moves the downtime of Cluster PAIR from 30 min to 2 h",
+        "(assumed");
 }
 
 /* A node without cables is no node more, and the program is not to blame for what it does. */
@@ -94,27 +85,28 @@ Test(years, errors_in_a_design_are_told_with_the_answer)
     cr_assert_not_null(command, "%s", outcome->out);
     (void)snprintf(line, sizeof line, "@ %.*s --details", (int)strcspn(command + 11, "\n"),
                    command + 11);
-    expect(line, 1, "CHK-STORAGE-SEEN", NULL);
+    expect_has(line, 1, "CHK-STORAGE-SEEN");
     free(outcome);
     (void)snprintf(line, sizeof line,
                    "@ campaign " GUIDE " --set %s --years 10 --json | jq -r '.designErrors[0]'",
                    third);
-    expect(line, 0, "Node Cluster3 has no interface on a network for heartbeats\n", NULL);
+    expect_has(line, 0, "Node Cluster3 has no interface on a network for heartbeats\n");
     (void)snprintf(line, sizeof line,
                    "@ sweep " GUIDE " --set %s --years 10 --width 1000 --vary "
                    "Cluster.SameSubnetThreshold=5,10 --report a.md >/dev/null; cat a.md",
                    third);
-    expect(line, 0, "This design has errors: Node Cluster3 has no interface on a network for ",
-           " = 10 has errors");
-    expect("@ campaign " GUIDE " --years 10 --details", 0, NULL, "has errors");
+    expect_lacks(line, 0,
+                 "This design has errors: Node Cluster3 has no interface on a network for ",
+                 " = 10 has errors");
+    expect_lacks("@ campaign " GUIDE " --years 10 --details", 0, "Downtime by cause", "has errors");
 }
 
 /* Commands that name an older method still work. */
 Test(years, biased_is_splitting)
 {
-    expect("@ campaign " DESIGN " --years 100 --replication 1y --method biased --json | "
-           "sed 's/biased/splitting/' >biased; @ campaign " DESIGN
-           " --years 100 --replication 1y --method splitting --json | cmp - biased && "
-           "grep -c '\"method\":\"splitting\"' biased",
-           0, "1", NULL);
+    expect_is("@ campaign " DESIGN " --years 100 --replication 1y --method biased --json | "
+              "sed 's/biased/splitting/' >biased; @ campaign " DESIGN
+              " --years 100 --replication 1y --method splitting --json | cmp - biased && "
+              "grep -c '\"method\":\"splitting\"' biased",
+              0, "1\n");
 }

@@ -92,45 +92,37 @@ Test(check, what_json_prints_is_one_object_for_each_file)
 
 #define GUIDE CS_SOURCE_DIR "/scenarios/designs/xprotect.json"
 
-static void expect_output(const char *command, const char *out)
-{
-    struct outcome *outcome = shell(command);
-    cr_expect_str_eq(outcome->out, out, "%s: %s%s", command, outcome->out, outcome->err);
-    free(outcome);
-}
-
 /* The figures are the medians of what `run` gives without and with the remedy, also when the design
  * has other durations. */
 Test(check, a_remedy_states_the_outage_that_it_lengthens)
 {
-    expect_output("for s in Title=t 'XProtect.Components[Management Server].StartTime=5m'; do "
-                  "@ check " GUIDE
-                  " --set \"$s\" --only CHK-POLICY-ORDER --json | jq -r '.findings[0] | "
-                  "select(.cost.text as $t | .what_to_do | endswith($t)) | .cost | "
-                  ".before_us, .after_us' >said; for p in 2000 3000; do "
-                  "@ run " GUIDE " --set \"$s\" --fault 'PowerLoss Cluster1' --runs 5 --json "
-                  "--set \"Groups[1].Priority=$p\" | jq '.spread.services[] | "
-                  "select(.id == \"client/Log in\") | .median_us'; done >ran; "
-                  "cmp said ran && wc -l <said; done",
-                  "2\n2\n");
-    expect_output("@ check " GUIDE " --json | jq -c '[.findings[].cost.service | values]'",
-                  "[\"client/Logging\",\"client/System monitor\",\"client/Log in\"]\n");
+    expect_is("for s in Title=t 'XProtect.Components[Management Server].StartTime=5m'; do "
+              "@ check " GUIDE
+              " --set \"$s\" --only CHK-POLICY-ORDER --json | jq -r '.findings[0] | "
+              "select(.cost.text as $t | .what_to_do | endswith($t)) | .cost | "
+              ".before_us, .after_us' >said; for p in 2000 3000; do "
+              "@ run " GUIDE " --set \"$s\" --fault 'PowerLoss Cluster1' --runs 5 --json "
+              "--set \"Groups[1].Priority=$p\" | jq '.spread.services[] | "
+              "select(.id == \"client/Log in\") | .median_us'; done >ran; "
+              "cmp said ran && wc -l <said; done",
+              0, "2\n2\n");
+    expect_is("@ check " GUIDE " --json | jq -c '[.findings[].cost.service | values]'", 0,
+              "[\"client/Logging\",\"client/System monitor\",\"client/Log in\"]\n");
 }
 
 Test(check, a_remedy_that_lengthens_nothing_has_no_cost)
 {
-    expect_output("@ check " GUIDE
-                  " --set Cluster.DynamicQuorum=0 --only CHK-QUORUM-DYNAMIC --json "
-                  "| jq -c '[.findings[] | has(\"cost\")]'",
-                  "[false]\n");
+    expect_is("@ check " GUIDE " --set Cluster.DynamicQuorum=0 --only CHK-QUORUM-DYNAMIC --json "
+              "| jq -c '[.findings[] | has(\"cost\")]'",
+              0, "[false]\n");
 }
 
 Test(check, one_shared_disk_is_enough_with_a_share_or_cloud_witness)
 {
-    expect_output("for q in '{QuorumType:\"NodeAndFileShareMajority\",Network:\"Public\"}' "
-                  "'{QuorumType:\"NodeAndCloudMajority\",Network:\"Public\"}' "
-                  "'{QuorumType:\"NodeMajority\"}'; do "
-                  "jq \"del(.Storage.Disks[0], .Groups[0].Resources[2]) | .Quorum = $q\" " GUIDE
-                  " | @ check - --json | jq .errors; done",
-                  "0\n0\n1\n");
+    expect_is("for q in '{QuorumType:\"NodeAndFileShareMajority\",Network:\"Public\"}' "
+              "'{QuorumType:\"NodeAndCloudMajority\",Network:\"Public\"}' "
+              "'{QuorumType:\"NodeMajority\"}'; do "
+              "jq \"del(.Storage.Disks[0], .Groups[0].Resources[2]) | .Quorum = $q\" " GUIDE
+              " | @ check - --json | jq .errors; done",
+              0, "0\n0\n1\n");
 }

@@ -7,12 +7,12 @@
 
 Test(pipelines, pass_with_golden_files)
 {
-    expect(SETTING "mv all scenarios; @ test scenarios --update >/dev/null; " PIPELINES, 0,
-           "== GitHub\n");
-    expect("cat summary.md", 0, "### PASSED: 1 test case\n");
+    expect_has(SETTING "mv all scenarios; @ test scenarios --update >/dev/null; " PIPELINES, 0,
+               "== GitHub\n");
+    expect_is("cat summary.md", 0, "### PASSED: 1 test case\n\n");
 }
 
 Test(pipelines, fail_without_golden_files)
 {
-    expect(SETTING "mv all scenarios; " PIPELINES, 1, "scenarios/golden/good.story is missing");
+    expect_has(SETTING "mv all scenarios; " PIPELINES, 1, "scenarios/golden/good.story is missing");
 }

@@ -5,7 +5,7 @@
 
 Test(version, results_are_those_recorded_for_it)
 {
-    expect(CS_SOURCE_DIR "/tools/record-results --check @ >&2 && echo same", 0, "same");
+    expect_is(CS_SOURCE_DIR "/tools/record-results --check @ >&2 && echo same", 0, "same\n");
 }
 
 #define RECORD "tools/record-results "
@@ -17,13 +17,13 @@ Test(version, results_are_those_recorded_for_it)
 
 Test(version, results_can_be_recorded_again_until_the_release)
 {
-    expect("s=" CS_SOURCE_DIR "; mkdir -p tools tests scenarios/golden; cp $s/" RECORD
-           "tools; " STUB "echo 'version 0.1.0 released' >tests/results.txt; " CHANGE RECORD
-           "--check stub",
-           1, "is of version 0.1.0");
-    expect(RECORD "stub", 0, ", unreleased");
-    expect(CHANGE RECORD "--check stub", 1, "scenarios/golden/a.story");
-    expect(RECORD "--release stub", 0, ", released");
-    expect("touch scenarios/golden/new.story; " RECORD "--check stub && echo same", 0, "same");
-    expect(CHANGE RECORD "stub", 1, "raise the version");
+    expect_has("s=" CS_SOURCE_DIR "; mkdir -p tools tests scenarios/golden; cp $s/" RECORD
+               "tools; " STUB "echo 'version 0.1.0 released' >tests/results.txt; " CHANGE RECORD
+               "--check stub",
+               1, "is of version 0.1.0");
+    expect_has(RECORD "stub", 0, ", unreleased");
+    expect_has(CHANGE RECORD "--check stub", 1, "scenarios/golden/a.story");
+    expect_has(RECORD "--release stub", 0, ", released");
+    expect_is("touch scenarios/golden/new.story; " RECORD "--check stub && echo same", 0, "same\n");
+    expect_has(CHANGE RECORD "stub", 1, "raise the version");
 }

@@ -5,25 +5,26 @@
 
 Test(daily, last_failed_runs_what_did_not_pass)
 {
-    expect(SETTING FAILING UNDECIDED "@ test all --last-failed --list", 0,
-           "no test case failed last time: running all 3\n");
-    expect("@ test all", 1, "FAILED: 2 of 3");
-    expect("@ test all --last-failed --list", 0, "all/failing\nall/undecided\n");
-    expect("@ test all/good.json", 0, "PASSED");
-    expect("@ test all --last-failed --skip undecided", 1, "FAILED: 1 of 1 test case\n");
-    expect("cp all/good.json all/undecided.json; @ test all --last-failed --fail-fast", 1,
-           "FAILED: 1 of 2 test cases (1 failed, 1 skipped)");
-    expect("@ test all --last-failed", 1, "FAILED: 1 of 2 test cases");
-    expect("@ test all --last-failed", 1, "FAILED: 1 of 1 test case\n");
-    expect("cp all/good.json all/failing.json; @ test all --last-failed", 0, "PASSED: 1 test case");
-    expect("@ test all --last-failed", 0, "PASSED: 3 test cases");
-    expect("git init -q . && git status --porcelain", 0, "?? all/\n?? designs/\n");
+    expect_says(SETTING FAILING UNDECIDED "@ test all --last-failed --list", 0,
+                "no test case failed last time: running all 3\n");
+    expect_has("@ test all", 1, "FAILED: 2 of 3");
+    expect_is("@ test all --last-failed --list", 0, "all/failing\nall/undecided\n");
+    expect_has("@ test all/good.json", 0, "PASSED");
+    expect_has("@ test all --last-failed --skip undecided", 1, "FAILED: 1 of 1 test case\n");
+    expect_has("cp all/good.json all/undecided.json; @ test all --last-failed --fail-fast", 1,
+               "FAILED: 1 of 2 test cases (1 failed, 1 skipped)");
+    expect_has("@ test all --last-failed", 1, "FAILED: 1 of 2 test cases");
+    expect_has("@ test all --last-failed", 1, "FAILED: 1 of 1 test case\n");
+    expect_has("cp all/good.json all/failing.json; @ test all --last-failed", 0,
+               "PASSED: 1 test case");
+    expect_has("@ test all --last-failed", 0, "PASSED: 3 test cases");
+    expect_has("git init -q . && git status --porcelain", 0, "?? all/\n?? designs/\n");
 }
 
 Test(daily, a_folder_that_is_tidy_stays_so)
 {
-    expect(SETTING "@ test all; LC_ALL=C ls -A | xargs echo files:", 0,
-           "files: .err .out all designs\n");
+    expect_has(SETTING "@ test all; LC_ALL=C ls -A | xargs echo files:", 0, "PASSED",
+               "files: .err .out all designs\n");
 }
 
 /* Waits up to a minute until the output has the text. */
@@ -31,20 +32,20 @@ Test(daily, a_folder_that_is_tidy_stays_so)
 
 Test(daily, watch_runs_again_after_a_change_until_ctrl_c)
 {
-    expect(SETTING
-           "{ @ test all --watch --junit all/j.xml & echo $! >pid; wait $!; echo \"end $?\"; "
-           "} >o 2>&1 & " UNTIL("waiting") "grep -c PASSED o;" FAILING
-               UNTIL("FAILED: 1 of 2") "sed -i 's/Cluster1/Cluster9/' designs/d.json; " UNTIL(
-                   "2 could not run") "kill -TERM $(cat pid); " UNTIL("^end") "tail -1 o",
-           0, "1\nend 130\n");
-    expect("grep -c waiting o", 0, "3\n");
+    expect_is(SETTING
+              "{ @ test all --watch --junit all/j.xml & echo $! >pid; wait $!; echo \"end $?\"; "
+              "} >o 2>&1 & " UNTIL("waiting") "grep -c PASSED o;" FAILING
+                  UNTIL("FAILED: 1 of 2") "sed -i 's/Cluster1/Cluster9/' designs/d.json; " UNTIL(
+                      "2 could not run") "kill -TERM $(cat pid); " UNTIL("^end") "tail -1 o",
+              0, "1\nend 130\n");
+    expect_is("grep -c waiting o", 0, "3\n");
 }
 
 Test(daily, watch_ends_when_there_is_nothing_to_watch)
 {
-    expect(SETTING "@ test nowhere --watch", 3, "nowhere does not exist");
-    expect("@ test all --watch --jobs x", 2, "--jobs");
-    expect("@ test all --watch --update", 2, "--watch and --update cannot be combined");
-    expect("@ test all --watch --junit -", 2, "--watch and --junit - cannot be combined");
-    expect("@ test --random 3 --watch", 2, "cannot be used with --random");
+    expect_says(SETTING "@ test nowhere --watch", 3, "nowhere does not exist");
+    expect_says("@ test all --watch --jobs x", 2, "--jobs");
+    expect_says("@ test all --watch --update", 2, "--watch and --update cannot be combined");
+    expect_says("@ test all --watch --junit -", 2, "--watch and --junit - cannot be combined");
+    expect_says("@ test --random 3 --watch", 2, "cannot be used with --random");
 }

@@ -21,15 +21,15 @@ Test(names, a_scenario_has_its_name_in_every_suite)
     for (size_t i = 0; i < CS_LEN(patterns); i++) {
         char command[4096];
         (void)snprintf(command, sizeof command, SUITES LIST "'%s'" SHOW, patterns[i]);
-        expect(command, 0, ALL);
+        expect_is(command, 0, ALL);
     }
-    expect(LIST "good?1 | wc -l", 0, "3\n");
-    expect("@ test . --list --skip good", 2, "no test case is left");
-    expect("@ test ci --list --only goood", 2, "did you mean good?");
+    expect_is(LIST "good?1 | wc -l", 0, "3\n");
+    expect_says("@ test . --list --skip good", 2, "no test case is left");
+    expect_says("@ test ci --list --only goood", 2, "did you mean good?");
 }
 
 Test(names, a_test_case_of_a_suite_is_selected_alone)
 {
-    expect(SUITES LIST "near:good?1" SHOW, 0, "all/near:good#1\n");
-    expect(LIST "'top:*' | wc -l", 0, "1\n");
+    expect_is(SUITES LIST "near:good?1" SHOW, 0, "all/near:good#1\n");
+    expect_is(LIST "'top:*' | wc -l", 0, "1\n");
 }

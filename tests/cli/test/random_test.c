@@ -16,18 +16,6 @@
 #define SEED     "2"
 #define EXCEPTED "GUIDE-P5-ONE-ACTIVE"
 
-static void expect(const char *command, int status, const char *out, const char *err)
-{
-    struct outcome *outcome = shell(command);
-    cr_expect_eq(outcome->status, status, "%s: exit status %d\n%s%s", command, outcome->status,
-                 outcome->out, outcome->err);
-    cr_expect(strstr(outcome->out, out) != NULL, "%s: no \"%s\" in\n%s", command, out,
-              outcome->out);
-    cr_expect(strstr(outcome->err, err) != NULL, "%s: no \"%s\" in\n%s", command, err,
-              outcome->err);
-    free(outcome);
-}
-
 /* ---- The command ---- */
 
 /* The third departure within the hour is settled only after quarantine was cleared: who heals looks
@@ -43,46 +31,47 @@ Test(random, a_node_that_is_quarantined_while_it_is_healed_comes_back)
     cr_assert_eq(fclose(file), 0);
     free(outcome);
     cs_text_free(&text);
-    expect("@ run healed.json --runs 1 --json | jq -c '[.expectations[].verdict] | unique'", 0,
-           "[\"pass\"]\n", "");
+    expect_is("@ run healed.json --runs 1 --json | jq -c '[.expectations[].verdict] | unique'", 0,
+              "[\"pass\"]\n");
 }
 
 Test(random, whatever_happens_what_must_hold_holds_and_leaving_out_idle_polls_changes_nothing)
 {
 #define COUNT SIZED("300", "30")
-    expect("@ test --random " COUNT, 0,
-           "PASSED: " COUNT " random scenarios (seeds 1 to " COUNT ")\n", "");
+    expect_has("@ test --random " COUNT, 0,
+               "PASSED: " COUNT " random scenarios (seeds 1 to " COUNT ")\n");
 }
 
 Test(random, the_result_is_the_same_on_any_number_of_threads)
 {
-    expect("@ test --random 60 --seed 1000 --jobs 1 >one; @ test --random 60 --seed 1000 --jobs 5 "
-           ">five; cmp one five && grep -c . one",
-           0, "\n", "");
-    expect("@ test --random 40 --jobs 1 --json >one; @ test --random 40 --jobs 3 --json >three; "
-           "cmp one three && jq -r .scenarios one",
-           0, "40\n", "");
+    expect_has(
+        "@ test --random 60 --seed 1000 --jobs 1 >one; @ test --random 60 --seed 1000 --jobs 5 "
+        ">five; cmp one five && cat one",
+        0, "PASSED: 60 random scenarios");
+    expect_is("@ test --random 40 --jobs 1 --json >one; @ test --random 40 --jobs 3 --json >three; "
+              "cmp one three && jq -r .scenarios one",
+              0, "40\n");
 }
 
 Test(random, lazily_there_is_no_eager_run)
 {
-    expect("@ test --random 20 --lazy --json | jq .eager_events", 0, "0\n", "");
-    expect("@ test --random 20 --json | jq '.eager_events > .lazy_events'", 0, "true\n", "");
+    expect_is("@ test --random 20 --lazy --json | jq .eager_events", 0, "0\n");
+    expect_is("@ test --random 20 --json | jq '.eager_events > .lazy_events'", 0, "true\n");
 }
 
 Test(random, what_makes_no_sense_is_refused)
 {
-    expect("@ test --random 0", 2, "", "--random \"0\": expected a whole number from 1 to");
-    expect("@ test --random 5 scenarios", 2, "", "remove \"scenarios\"");
-    expect("@ test --random 5 --only x", 2, "",
-           "--only selects or changes files and cannot be used with --random");
-    expect("@ test --random 5 --keep nowhere", 3, "", "--keep: nowhere does not exist");
-    expect("@ test --random 5 --keep /dev/null", 2, "", "--keep \"/dev/null\": expected a folder");
-    expect("@ test --random 5 --no-shrink", 2, "", "--no-shrink requires --keep");
-    expect("mkdir kept; @ test --random 20 --keep kept && ls kept | wc -l", 0, "\n0\n", "");
-    expect("@ test --seed " SEED " .", 2, "", "--seed requires --random");
-    expect("@ test", 2, "", "test needs PATH..., or --random N");
-    expect("@ test --random 5 --quiet --verbose", 2, "", "cannot be combined");
+    expect_says("@ test --random 0", 2, "--random \"0\": expected a whole number from 1 to");
+    expect_says("@ test --random 5 scenarios", 2, "remove \"scenarios\"");
+    expect_says("@ test --random 5 --only x", 2,
+                "--only selects or changes files and cannot be used with --random");
+    expect_says("@ test --random 5 --keep nowhere", 3, "--keep: nowhere does not exist");
+    expect_says("@ test --random 5 --keep /dev/null", 2, "--keep \"/dev/null\": expected a folder");
+    expect_says("@ test --random 5 --no-shrink", 2, "--no-shrink requires --keep");
+    expect_has("mkdir kept; @ test --random 20 --keep kept && ls kept | wc -l", 0, "\n0\n");
+    expect_says("@ test --seed " SEED " .", 2, "--seed requires --random");
+    expect_says("@ test", 2, "test needs PATH..., or --random N");
+    expect_says("@ test --random 5 --quiet --verbose", 2, "cannot be combined");
 }
 
 /* ---- What build servers get ---- */
@@ -91,24 +80,27 @@ Test(random, what_makes_no_sense_is_refused)
 
 Test(random, a_failure_is_a_case_for_build_servers)
 {
-    expect(STRICT "--junit j.xml --tap t --quiet", 1,
-           "FAILED: 1 of " SEED " random scenarios (seeds 1 to " SEED "; 30 requested)\n", "");
-    expect("xmllint --noout --schema " CS_SOURCE_DIR "/tests/cli/data/junit.xsd j.xml && grep -c "
-           "'<failure' j.xml",
-           0, "2\n", "");
-    expect("grep -c 'name=.random/seed-" SEED ".>' j.xml; grep -c 'partial. value=.true' j.xml", 0,
-           "1\n1\n", "");
-    expect("head -2 t; grep -c '^not ok' t", 0, "TAP version 13\n1..2\n2\n", "");
-    expect(STRICT "--tap - | cmp - t && echo same", 0, "same\n", "");
-    expect(STRICT "--github --quiet", 1, "\n::error title=random/seed-" SEED " " EXCEPTED "::", "");
-    expect("$(sed -n 's,^ *clustersim ,@ ,p' j.xml) --quiet", 1,
-           "FAILED: 1 of 1 random scenario (seeds " SEED " to " SEED ")\n", "");
-    expect("@ test --random 20 --lazy --junit j.xml --quiet; grep -c 'testcase.*/>' j.xml", 0,
-           "1\n", "");
-    expect("grep -c 'name=.simulated. value=.[1-9]' j.xml", 0, "1\n", "");
-    expect(STRICT "--junit no/j --quiet", 3, "; a file could not be written\n", "cannot write");
-    expect("@ test --random 5 --json --tap -", 2, "", "use only one of them");
-    expect("@ test --random 5 --lazy --junit no/j --json --quiet", 3, "\"exit_status\":3}", "no/j");
+    expect_is(STRICT "--junit j.xml --tap t --quiet", 1,
+              "FAILED: 1 of " SEED " random scenarios (seeds 1 to " SEED "; 30 requested)\n");
+    expect_is("xmllint --noout --schema " CS_SOURCE_DIR
+              "/tests/cli/data/junit.xsd j.xml && grep -c "
+              "'<failure' j.xml",
+              0, "2\n");
+    expect_is("grep -c 'name=.random/seed-" SEED ".>' j.xml; grep -c 'partial. value=.true' j.xml",
+              0, "1\n1\n");
+    expect_is("head -2 t; grep -c '^not ok' t", 0, "TAP version 13\n1..2\n2\n");
+    expect_is(STRICT "--tap - | cmp - t && echo same", 0, "same\n");
+    expect_has(STRICT "--github --quiet", 1, "\n::error title=random/seed-" SEED " " EXCEPTED "::");
+    expect_is("$(sed -n 's,^ *clustersim ,@ ,p' j.xml) --quiet", 1,
+              "FAILED: 1 of 1 random scenario (seeds " SEED " to " SEED ")\n");
+    expect_has("@ test --random 20 --lazy --junit j.xml --quiet; grep -c 'testcase.*/>' j.xml", 0,
+               "\n1\n");
+    expect_is("grep -c 'name=.simulated. value=.[1-9]' j.xml", 0, "1\n");
+    expect_that(STRICT "--junit no/j --quiet", .status = 3,
+                .has = {"; a file could not be written\n"}, .says = {"cannot write"});
+    expect_says("@ test --random 5 --json --tap -", 2, "use only one of them");
+    expect_that("@ test --random 5 --lazy --junit no/j --json --quiet", .status = 3,
+                .has = {"\"exit_status\":3}"}, .says = {"no/j"});
 }
 
 /* ---- The verdict ---- */
@@ -156,13 +148,13 @@ Test(random, what_is_excepted_is_told_and_fails_beyond_its_limit_or_strictly)
     cr_expect_eq(cs_random_status(&result), 0);
     result.kinds[0].count++;
     cr_expect_eq(cs_random_status(&result), 1);
-    expect("@ test --random 1 --seed " SEED " --lazy --details", 0,
-           EXCEPTED ": 1 scenario (limit: ", "");
-    expect("@ test --random 1 --seed " SEED " --lazy --json | jq -r .exceptions[0].kind", 0,
-           EXCEPTED "\n", "");
-    expect("@ test --random 1 --seed " SEED " --lazy --strict --details", 1,
-           "FAILED seed " SEED ": " EXCEPTED ": ", "");
-    expect("@ test --lazy .", 2, "", "--lazy requires --random");
+    expect_has("@ test --random 1 --seed " SEED " --lazy --details", 0,
+               EXCEPTED ": 1 scenario (limit: ");
+    expect_is("@ test --random 1 --seed " SEED " --lazy --json | jq -r .exceptions[0].kind", 0,
+              EXCEPTED "\n");
+    expect_has("@ test --random 1 --seed " SEED " --lazy --strict --details", 1,
+               "FAILED seed " SEED ": " EXCEPTED ": ");
+    expect_says("@ test --lazy .", 2, "--lazy requires --random");
 }
 
 Test(random, of_few_scenarios_few_may_be_excepted)

@@ -23,7 +23,4 @@
 #define MISTAKEN "cat >all/mistaken.json <<'E'\n{" GOOD ",{\"node\":\"Nobody\"}]}\nE\n"
 #define BROKEN   "echo '{\"design\":' >all/broken.json\n"
 
-/* Runs the command; it must end with `status` and print `text` on either output. */
-void expect(const char *command, int status, const char *text);
-
 #endif
