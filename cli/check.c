@@ -81,6 +81,7 @@ static void review_text(const struct cs_design_review *review, struct cs_arena *
                           {"id", remedy->id}, {"price", remedy->price}, {"title", remedy->title}));
         }
     }
+    cs_check_print_accepted(paper, arena, review);
     for (size_t i = 0; i < review->n_gaps; i++) {
         cs_paper_text(paper, 0, CS_INK_DOUBT,
                       cs_design_gap_text(arena, cs_language_find("en"), &review->gaps[i]));
@@ -179,8 +180,9 @@ static int review_files(const struct cs_args *args, const bool chosen[CS_CHECKS]
             cs_review_add_remedies(args->arena, source, review, result);
             cs_review_add_costs(args->arena, source, result);
         }
-        status = cs_worse(status,
-                          result->of[CS_PRIORITY_ERROR] > 0 ? CS_EXIT_FAILED : CS_EXIT_HELD);
+        result->is_strict = cs_args_has(args, "strict");
+        result->n_input_warnings = cs_warnings_of(args->arena, diags).count;
+        status = cs_worse(status, cs_review_fails(result) ? CS_EXIT_FAILED : CS_EXIT_HELD);
         reviews->list[reviews->count] = result;
         reviews->sources[reviews->count] = source;
         reviews->places[reviews->count++] = i;
@@ -281,6 +283,7 @@ static const struct cs_option options[] = {
     CS_DETAILS_OPTION,
     CS_SET_OPTION("design before it is checked"),
     {"only", "ID", "run only this check; may be repeated"},
+    {"strict", NULL, "also fail on warnings"},
     {"list", NULL, "list all checks"},
     {"json", NULL, "print one JSON object per file; with --list, a JSON array"},
     CS_WIDTH_OPTION,
@@ -311,7 +314,8 @@ const struct cs_command cs_command_check = {
             "of Microsoft's cluster validation and common practice. An error violates a "
             "requirement or cannot work, a warning is a likely problem, and a recommendation is an "
             "improvement. Each finding names its source and the remedy.\n"
-            "Exit status 1: a design has errors.\n",
+            "A design can accept a finding with a reason: \"Accepted\": {\"CHK-ID\": \"reason\"}.\n"
+            "Exit status 1: a design has errors or, with --strict, warnings.\n",
     .examples = examples,
     .options = options,
     .least = 0,

@@ -3,6 +3,7 @@
 
 #include "cli/cli.h"
 #include "cli/init/first.h"
+#include "cli/init/suite.h"
 #include "cli/library.h"
 #include "cli/options.h"
 #include "cli/outputs.h"
@@ -47,7 +48,8 @@ static int read_design(const struct cs_args *args, const char *path, struct cs_f
         return CS_EXIT_HELD;
     }
     if (!first->scenario) {
-        return cs_usage_error(args, "--design requires a scenario: use clustersim init scenario");
+        return cs_usage_error(
+            args, "--design requires a scenario: use clustersim init scenario, or init suite");
     }
     for (size_t i = 0; i < CS_QUESTIONS; i++) {
         const char *option = cs_questions[i].option;
@@ -56,19 +58,7 @@ static int read_design(const struct cs_args *args, const char *path, struct cs_f
                                   option);
         }
     }
-    file = cs_library_resolve(args->arena, file);
-    first->path = strcmp(path, "-") == 0 ? "" : path;
-    first->design_path = strcmp(file, "-") == 0
-                             ? NULL
-                             : cs_path_from(args->arena, cs_path_folder(args->arena, path), file);
-    if (first->design_path == NULL) {
-        return cs_usage_error(args, "--design %s: expected the absolute path of a file", file);
-    }
-    struct cs_diags diags;
-    cs_diags_init(&diags, args->arena);
-    first->design = cs_design_load(args->arena, file, NULL, &diags);
-    cs_warnings_note(&diags);
-    return first->design == NULL ? cs_say_diags(&diags) : CS_EXIT_HELD;
+    return cs_first_read_design(args, cs_path_folder(args->arena, path), first);
 }
 
 /* The defaults of one site, each a bit of `fallbacks`. Two sites fall back on them if another
@@ -305,8 +295,13 @@ static int write_all(const struct cs_args *args, const struct cs_first *first,
         schema = cs_arena_printf(args->arena, "./%s.schema.json", kind_of(first));
     }
     struct cs_text out = {0};
-    cs_first_write(first, schema, &out);
-    int status = table->path == NULL ? CS_EXIT_HELD : apply_table(args, first, table, &out);
+    int status = CS_EXIT_HELD;
+    if (first->scenario) {
+        status = cs_first_write_scenario(first, schema, &out);
+    } else {
+        cs_first_write_design(first, schema, &out);
+        status = table->path == NULL ? CS_EXIT_HELD : apply_table(args, first, table, &out);
+    }
     if (status == CS_EXIT_HELD) {
         status = to_file ? replace(path, &out) : cs_put(&out, CS_EXIT_HELD);
     }
@@ -443,8 +438,12 @@ static int command(const struct cs_args *args)
     struct cs_first first;
     cs_first_init(&first);
     bool known = args->n_operands > 0;
+    if (known && cs_same_name(args->operands[0], "suite")) {
+        return cs_init_suite(args);
+    }
     if (known && cs_question_kind.take(args->arena, &first, args->operands[0]) != NULL) {
-        return cs_usage_error(args, "found \"%s\", expected design or scenario", args->operands[0]);
+        return cs_usage_error(args, "found \"%s\", expected design, scenario or suite",
+                              args->operands[0]);
     }
     if (args->n_operands < 2 && args->n_given == 0 && cs_os_is_terminal(0) &&
         cs_os_is_terminal(CS_OS_STDOUT)) {
@@ -551,15 +550,17 @@ static const struct cs_option options[] = {
     {"camera-network", NULL, "add a network for the cameras"},
     {"mobile-server", NULL, "add a mobile server"},
     CS_HEADING("Test"),
-    {"design", "FILE", "an existing design for the scenario, instead of a new one"},
+    {"design", "FILE", "the design of a suite; or of a scenario, instead of a new one"},
     {"fault", "KIND",
-     "fault of a scenario: power-loss, restart, public-cable, heartbeat-network, storage, disk, "
-     "or a name from `clustersim faults`, such as SitePower (default: power-loss)"},
+     "fault of a scenario: power-loss, restart, disk, crashes, configurator, public-cable, "
+     "heartbeat-network, storage, "
+     "the name of a test of init suite, or one from `clustersim faults`, such as SitePower "
+     "(default: power-loss)"},
     {"target", "SERVICE=TARGET",
      "a target, such as \"Log in=5m\" or \"Log in=99.9%\"; may be repeated (default: none)"},
     CS_HEADING("File"),
     {"title", "TEXT", "title of the design (default: the name of the cluster)"},
-    {"force", NULL, "overwrite FILE if it exists"},
+    {"force", NULL, "overwrite FILE, or the tests of a suite, if they exist"},
     {"schema", "PATH", "value of $schema; the schema itself is then not written"},
     CS_HELP_OPTION,
     CS_END,
@@ -570,6 +571,8 @@ static const char *const examples[] = {
     "Answer questions, and get a design or scenario",
     "clustersim init design plan.json --nodes A,B --template sql",
     "Create a two-node cluster with SQL Server and a witness disk",
+    "clustersim init suite tests --design plan.json",
+    "Write the regression tests that this design needs, and run them",
     "clustersim init scenario loss.json --template xprotect",
     "Create a power-loss scenario with Milestone XProtect",
     "clustersim init design --template xprotect --recording-servers 8",
@@ -582,26 +585,29 @@ static const char *const examples[] = {
     "Print one virtual server with hypervisor HA, without a cluster",
     "clustersim init scenario loss.json --design plan.json --fault disk",
     "Create a scenario for a design that exists",
-    "clustersim init scenario --witness none | clustersim run -",
+    "clustersim init scenario --witness cloud | clustersim run -",
     "Create a scenario and run it at once",
     NULL,
 };
 
 const struct cs_command cs_command_init = {
     .name = "init",
-    .operands = "design|scenario [FILE]",
-    .summary = "create a first design or scenario to edit",
+    .operands = "design|scenario|suite [PATH]",
+    .summary = "create a design, a scenario, or the tests of a design",
     .text =
         "Writes a complete design, or a scenario with its design, to FILE or to standard "
         "output. It runs as it is, and check finds no errors in it. The JSON Schema is written "
         "beside FILE if it is missing, so that editors can complete and check the file. "
         "Existing files are only overwritten with --force.\n"
+        "init suite FOLDER --design FILE writes the tests that a design needs into FOLDER, and "
+        "runs them. "
+        "Its exit status is that of the tests.\n"
         "At a terminal, without FILE and options, init asks for the main values. Enter accepts the "
         "value in brackets. Ctrl-C or Ctrl-D cancels, and nothing is written.\n",
     .examples = examples,
     .options = options,
     .least = 0,
     .most = 2,
-    .words = "design scenario",
+    .words = "design scenario suite",
     .run = command,
 };

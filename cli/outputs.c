@@ -6,6 +6,8 @@
 #include "cli/patterns.h"
 #include "cli/system/os.h"
 #include "import/import.h"
+#include "import/recorders/recorders.h"
+#include "import/spreadsheet/spreadsheet.h"
 #include "reports/formats/format.h"
 #include "reports/formats/word/word.h"
 #include "scenarios/src/reader/file.h"
@@ -91,6 +93,20 @@ static bool take_sample(void *argument, const char *bytes, size_t length)
     return cs_import_feed(sample->import, bytes, length) && sample->length < ENOUGH;
 }
 
+/* A report or a design may have a line that looks like titles, so these count only in a file that
+ * is named as a spreadsheet. */
+static bool is_table(const char *path)
+{
+    const bool is_sheet = cs_format_fits(path, ".csv") || cs_format_fits(path, ".tsv") ||
+                          cs_format_fits(path, ".xlsx") || cs_format_fits(path, ".ods");
+    struct cs_text bytes = {0};
+    const bool is_table = cs_file_read_regular(path, CS_SHEET_FILE_BYTES, &bytes) == NULL &&
+                          bytes.length > 0 &&
+                          cs_recorders_is_table(bytes.bytes, bytes.length, is_sheet);
+    cs_text_free(&bytes);
+    return is_table;
+}
+
 const char *cs_output_evidence(const char *path)
 {
     static const char *const names[] = {
@@ -117,7 +133,8 @@ const char *cs_output_evidence(const char *path)
     }
     cs_text_free(&why);
     cs_arena_free(arena);
-    return names[format];
+    return format == CS_FORMAT_OTHER && is_table(path) ? "a table of recording servers"
+                                                       : names[format];
 }
 
 static bool take_word_head(void *argument, const char *bytes, size_t length)

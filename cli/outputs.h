@@ -1,9 +1,9 @@
 /* cli/outputs.h: the one place that decides which files a command may write, and writes them.
  *
  * No result replaces an input of the command, a real cluster's log or export, or a file that people
- * maintain: a design, scenario, suite, cover, golden file or edited Word file. Results are
- * collected in memory and written together, so a command that fails or is interrupted leaves
- * earlier results as they were. Only the main thread writes. */
+ * maintain: a table of recording servers, design, scenario, suite, cover, golden file or edited
+ * Word file. Results are collected in memory and written together, so a command that fails or is
+ * interrupted leaves earlier results as they were. Only the main thread writes. */
 #ifndef CS_OUTPUTS_H
 #define CS_OUTPUTS_H
 

@@ -101,6 +101,18 @@ static const char *absolute(struct cs_arena *arena, const char *path)
     return cs_path_settle(arena, cs_path_join(arena, folder, path));
 }
 
+const char *cs_path_between(struct cs_arena *arena, const char *folder, const char *path)
+{
+    const char *found = cs_path_from(arena, folder, path);
+    if (found != NULL) {
+        return found;
+    }
+    const char *from = absolute(arena, folder), *to = absolute(arena, path);
+    const size_t root = strcspn(from, "/") + 1; /* "/", or a drive */
+    found = strncmp(from, to, root) == 0 ? cs_path_from(arena, from + root, to + root) : NULL;
+    return found != NULL ? found : to;
+}
+
 const char *cs_path_moved(struct cs_arena *arena, const char *path, const char *from,
                           const char *to)
 {

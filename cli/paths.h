@@ -21,6 +21,9 @@ const char *cs_path_join(struct cs_arena *arena, const char *folder, const char 
  * or the folder is above the current one. */
 const char *cs_path_from(struct cs_arena *arena, const char *folder, const char *path);
 
+/* The same, with the help of the current folder where the two do not tell. Never NULL. */
+const char *cs_path_between(struct cs_arena *arena, const char *folder, const char *path);
+
 /* What the file `to` must write for the relative `path` that the file `from` has. An absolute path
  * or a URL stays as it is. */
 const char *cs_path_moved(struct cs_arena *arena, const char *path, const char *from,

@@ -51,7 +51,11 @@ static bool repeat(const struct cs_args *args, const struct cs_first_run *run,
                                                 "");
     struct cs_spread *spread = cs_spread_new(arena, &own, count, run->command);
     const struct cs_workers workers = cs_pool_workers((unsigned)run->threads);
-    const struct cs_repetition repetition = {run->scenario, run->options, count, take_run, spread};
+    const struct cs_repetition repetition = {.scenario = run->scenario,
+                                             .options = run->options,
+                                             .count = count,
+                                             .take = take_run,
+                                             .context = spread};
     const struct cs_batch_end end = cs_repeat(&workers, &repetition);
     if (end.interrupted && is_default) {
         cs_say("interrupted");

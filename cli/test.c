@@ -75,7 +75,8 @@ static void run_job(void *context, size_t job)
         planned.has_seed = true;
         planned.seed = run + 1;
     }
-    if (run > 0 && (planned.is_story || planned.mistakes != NULL)) { /* once is enough */
+    if (run > 0 &&
+        (planned.is_story || planned.is_review || planned.mistakes != NULL)) { /* once is enough */
         *result = cs_case_skipped(&planned, "");
         session->goldens[job % session->window] = NULL;
         return;

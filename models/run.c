@@ -4,7 +4,9 @@
 #include "models/actions/actions.h"
 #include "models/actions/strikes.h"
 #include "models/declare.h"
+#include "models/pending.h"
 #include "models/placeholder.h"
+#include "models/xprotect/clients.h"
 #include "models/world.h"
 
 size_t cs_model_row_count(void)
@@ -101,25 +103,65 @@ uint64_t cs_run_declare(struct cs_arena *arena, const struct cs_scenario *scenar
     return declared;
 }
 
-enum cs_run_end cs_run(struct cs_arena *arena, const struct cs_scenario *scenario,
-                       const struct cs_run_options *options, struct cs_run_summary *summary)
+static enum cs_run_end simulate(struct cs_world *w, uint64_t event_limit)
 {
-    static const char *const names[] = {"horizon", "limit"};
-    struct cs_placeholder_filter filter;
-    struct cs_world *w = begin(arena, scenario, options, &filter);
     cs_declare_states(w);
     cs_actions_place(w);
     cs_hazards_place(w);
     if (w->tracer != NULL) {
         cs_tracer_look(w); /* a design may lack a service from the start */
     }
-    enum cs_run_end end = cs_run_advance(w, w->horizon, options->event_limit);
+    return cs_run_advance(w, w->horizon, event_limit);
+}
+
+static void ignore(void *argument, const struct cs_record *record)
+{
+    (void)argument;
+    (void)record;
+}
+
+/* Notes what is wrong or pending at the end. An eager run looks ahead in a second run that isn't:
+ * its heartbeats would take long, and would use up the limit of events. */
+static void note_end(struct cs_arena *arena, struct cs_world *w,
+                     const struct cs_run_options *options)
+{
+    struct cs_placeholder_filter filter;
+    struct cs_world *lazy = w;
+    cs_clients_note_addresses(w);
+    if (w->scenario->hazard_steps != NULL) {
+        return; /* random failures never end */
+    }
+    if (w->eager) {
+        lazy = begin(arena, w->scenario,
+                     &(struct cs_run_options){.seed = options->seed,
+                                              .replication = options->replication,
+                                              .until = options->until,
+                                              .permute = options->permute,
+                                              .sink = ignore},
+                     &filter);
+        (void)simulate(lazy, 0);
+    }
+    cs_pending_tell(w, cs_pending_find(arena, lazy));
+}
+
+enum cs_run_end cs_run(struct cs_arena *arena, const struct cs_scenario *scenario,
+                       const struct cs_run_options *options, struct cs_run_summary *summary)
+{
+    static const char *const names[] = {"horizon", "limit"};
+    struct cs_placeholder_filter filter;
+    struct cs_world *w = begin(arena, scenario, options, &filter);
+    enum cs_run_end end = simulate(w, options->event_limit);
     cs_because(&w->kernel, 0);
     if (w->horizon >= scenario->until) {
         cs_actions_missed(w);
         cs_because(&w->kernel, 0);
     } else if (options->notes_left_out && end != CS_RUN_LIMIT) {
         cs_actions_left_out(w);
+    }
+    const uint64_t refused = w->g->refused;
+    if (end != CS_RUN_LIMIT && !options->outages_only) {
+        note_end(arena, w, options);
+        cs_because(&w->kernel, 0);
     }
     (void)cs_emit(&w->kernel, (struct cs_record){.kind = CS_KIND_RUN_END,
                                                  .subject = w->names.cluster,
@@ -130,7 +172,7 @@ enum cs_run_end cs_run(struct cs_arena *arena, const struct cs_scenario *scenari
         *summary = (struct cs_run_summary){.end = end,
                                            .records = w->kernel.state->seq - filter.left_out,
                                            .events = w->kernel.state->events,
-                                           .refused = w->g->refused,
+                                           .refused = refused,
                                            .ended_at = cs_world_now(w)};
     }
     return end;

@@ -15,7 +15,10 @@ static const char *const form_names[FORMS] = {"within",         "at",
                                               "event-at-least", "event-at-most",
                                               "outage-at-most", "outage-at-least",
                                               "target-outage",  "target-data-loss",
-                                              "verdict",        "property"};
+                                              "verdict",        "property",
+                                              "loss-at-most",   "loss-at-least",
+                                              "failovers-exactly", "failovers-at-least",
+                                              "failovers-at-most", "missed"};
 
 /* ---- setting up ---- */
 
@@ -79,7 +82,7 @@ void cs_expects_spare_texts(struct cs_expects *expects)
 /* A target for the longest outage; or for data that nobody stores during one, such as footage. */
 static bool is_of_outages(const struct cs_expect *it)
 {
-    return it->form == TARGET_OUTAGE || (it->form == TARGET_LOSS && it->record->object == NULL);
+    return it->form == TARGET_OUTAGE || (cs_expect_is_loss(it) && it->record->object == NULL);
 }
 
 static void get_ready(struct cs_expects *expects)
@@ -173,7 +176,7 @@ static uint64_t outage_seq(const struct cs_expects *expects, const struct cs_exp
 bool cs_expect_limits(const struct cs_expects *expects, const struct cs_expect *it,
                       enum cs_failure_type type)
 {
-    if (it->form == TARGET_LOSS) {
+    if (cs_expect_is_loss(it)) {
         return it->loss_after == 0 || cs_limiting_type(it->loss_after, type) != CS_AFTER_OTHER;
     }
     const char *subject = it->record->subject;
@@ -230,8 +233,7 @@ static void account_target(struct cs_expects *expects, struct cs_expect *it)
         blame->is_exempt = it->form == TARGET_OUTAGE &&
                            cs_told_other_room_survives(expects->world, it->who);
         blame->root = cs_told_failure_type(expects->world, blame->began);
-        it->count = it->form == TARGET_LOSS ? -edge_storage(expects->world, it->who, blame->root)
-                                            : 0;
+        it->count = cs_expect_is_loss(it) ? -edge_storage(expects->world, it->who, blame->root) : 0;
     } else if (it->out_since >= 0) {
         it->count += now - it->out_since;
         it->longest = it->count > it->longest ? it->count : it->longest;
@@ -300,6 +302,8 @@ static void settle_one(struct cs_expects *expects, struct cs_expect *it, cs_time
         break;
     case TARGET_OUTAGE:
     case TARGET_LOSS:
+    case LOSS_AT_MOST:
+    case LOSS_AT_LEAST:
         if (is_of_outages(it)) {
             account_target(expects, it);
         }
@@ -313,6 +317,10 @@ static void settle_one(struct cs_expects *expects, struct cs_expect *it, cs_time
     case AT_END:
     case VERDICT:
     case PROPERTY:
+    case FAILOVERS_EXACTLY:
+    case FAILOVERS_AT_LEAST:
+    case FAILOVERS_AT_MOST:
+    case MISSED:
     case FORMS:
         break;
     }
@@ -349,7 +357,16 @@ static void see_loss_after(struct cs_expects *expects, const struct cs_record *r
 {
     for (int64_t at = cs_map_find(expects->by_subject, record->subject, -1); at >= 0;
          at = expects->all[at].next) {
-        expects->all[at].loss_after = cs_failure_types_named(record->to);
+        struct cs_expect *it = &expects->all[at];
+        it->loss_after = it->form == TARGET_LOSS ? cs_failure_types_named(record->to) : 0;
+    }
+}
+
+static void see_owner(struct cs_expects *expects, const struct cs_record *record)
+{
+    for (int64_t at = cs_map_find(expects->by_subject, record->subject, -1); at >= 0;
+         at = expects->all[at].next) {
+        cs_expect_see_owner(expects, &expects->all[at], record);
     }
 }
 
@@ -387,6 +404,8 @@ static void see_action(struct cs_expects *expects, const struct cs_record *recor
             if (it->form == WITHIN && expects->meant_ready && cs_expect_holds(expects, it)) {
                 it->held = it->before = true;
                 it->reached = it->start;
+                it->is_old_claim = cs_same_text(it->record->to, "Online") &&
+                                   cs_expect_works(expects, it->who);
             }
         }
     }
@@ -425,6 +444,8 @@ void cs_expects_see(struct cs_expects *expects, const struct cs_record *record)
         see_meaning(expects, record);
     } else if (record->kind == CS_KIND_SET && strcmp(record->what, "DataLossAfter") == 0) {
         see_loss_after(expects, record);
+    } else if (record->kind == CS_KIND_OWNER) {
+        see_owner(expects, record);
     } else if (record->kind == CS_KIND_VOTE) {
         see_state(expects, record,
                   cs_arena_printf(expects->world->arena, "vote/%s", cs_ow_name(record->subject)));
@@ -498,12 +519,35 @@ static void finish_target(struct cs_expects *expects, struct cs_expect *it)
         it->longest = it->lost.everything ? CS_TIME_MAX : it->lost.most;
         open = it->lost.unknown || it->lost.has_diverged;
         seq = it->lost.seq;
-        it->verdict->warning = loss_warning(expects, it);
+        it->verdict->warning = it->form == TARGET_LOSS ? loss_warning(expects, it) : NULL;
     }
     it->verdict->measured = it->longest;
     it->verdict->tested = true;
-    if (!open || it->longest > target->value) {
-        cs_expect_decide(expects, it, it->longest <= target->value, seq, now, NULL);
+    bool is_limit = it->form != LOSS_AT_LEAST;
+    bool reached = is_limit ? it->longest > target->value : it->longest >= target->value;
+    if (!open || reached) {
+        cs_expect_decide(expects, it, reached != is_limit, seq, now, NULL);
+    }
+}
+
+/* A target that is known to be missed: one of its limits must be, and none then fails the run. Its
+ * subject may be a family of services, such as "client/Recording". */
+static void finish_missed(struct cs_expects *expects, struct cs_expect *it)
+{
+    const size_t length = strlen(it->record->subject);
+    bool is_missed = false, is_open = false;
+    for (struct cs_expect *other = expects->all; other < expects->all + expects->count; other++) {
+        const char *subject = other->record->subject;
+        if ((other->form == TARGET_OUTAGE || other->form == TARGET_LOSS) &&
+            strncmp(subject, it->record->subject, length) == 0 &&
+            (subject[length] == '\0' || subject[length] == ',')) {
+            other->verdict->fail_expected = other->verdict->verdict == CS_VERDICT_FAIL;
+            is_missed |= other->verdict->fail_expected;
+            is_open |= other->verdict->verdict == CS_VERDICT_UNDECIDED;
+        }
+    }
+    if (is_missed || !is_open) {
+        cs_expect_decide(expects, it, is_missed, 0, expects->world->now, NULL);
     }
 }
 
@@ -555,7 +599,17 @@ static void finish_one(struct cs_expects *expects, struct cs_expect *it,
         break;
     case TARGET_OUTAGE:
     case TARGET_LOSS:
+    case LOSS_AT_MOST:
+    case LOSS_AT_LEAST:
         finish_target(expects, it);
+        break;
+    case FAILOVERS_EXACTLY:
+    case FAILOVERS_AT_LEAST:
+    case FAILOVERS_AT_MOST:
+        cs_expect_finish_failovers(expects, it);
+        break;
+    case MISSED:
+        finish_missed(expects, it);
         break;
     case PROPERTY:
         cs_expect_finish_property(expects, it);
@@ -583,8 +637,12 @@ void cs_expects_finish(struct cs_expects *expects, struct cs_judgement *judgemen
 {
     judgement->expectations = expects->verdicts;
     judgement->expectation_count = expects->count;
-    for (size_t i = 0; i < expects->count; i++) {
-        struct cs_expect *it = &expects->all[i];
+    /* Two passes: that a target is missed can only be decided after the target. */
+    for (size_t i = 0; i < 2 * expects->count; i++) {
+        struct cs_expect *it = &expects->all[i % expects->count];
+        if ((it->form == MISSED) != (i >= expects->count)) {
+            continue;
+        }
         finish_one(expects, it, judgement);
         bool spared = expects->spares_texts && it->verdict->verdict == CS_VERDICT_PASS;
         it->verdict->expected = spared ? "" : cs_expect_wanted(expects, it);

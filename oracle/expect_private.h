@@ -20,6 +20,12 @@ enum cs_expect_form {
     TARGET_LOSS,
     VERDICT,
     PROPERTY,
+    LOSS_AT_MOST,
+    LOSS_AT_LEAST,
+    FAILOVERS_EXACTLY,
+    FAILOVERS_AT_LEAST,
+    FAILOVERS_AT_MOST,
+    MISSED,
     FORMS
 };
 
@@ -50,7 +56,9 @@ struct cs_expect {
     uint64_t state_seq;
     struct cs_ow_ref who;
     bool about_work;
-    int64_t count;      /* events, or microseconds of outage so far */
+    const char *owner;  /* the last node of a role whose failovers are counted */
+    bool is_old_claim;  /* the cluster has reported the expected state since before the action */
+    int64_t count;      /* events, failovers, or microseconds of outage so far */
     cs_time out_since;  /* -1 = works */
     int64_t longest;    /* single outage, or data lost at once, microseconds */
     bool held;          /* it was so at the last instant */
@@ -103,6 +111,14 @@ static inline cs_time cs_expect_deadline(const struct cs_expect *it)
     return it->record->has_value ? it->start + it->record->value : CS_NEVER;
 }
 
+static inline bool cs_expect_is_loss(const struct cs_expect *it)
+{
+    return it->form == TARGET_LOSS || it->form == LOSS_AT_MOST || it->form == LOSS_AT_LEAST;
+}
+
+/* Whether a subject in this state works. */
+bool cs_expect_is_good(const char *state);
+
 /* Whether a role lacks the resource; whether something works; whether the expected state holds. */
 bool cs_expect_lacks(const struct cs_expects *expects, int resource);
 bool cs_expect_works(const struct cs_expects *expects, struct cs_ow_ref who);
@@ -136,6 +152,16 @@ void cs_expect_see_event(struct cs_expects *expects, struct cs_expect *it,
                          const struct cs_record *record);
 void cs_expect_settle_events(struct cs_expects *expects, struct cs_expect *it, cs_time next);
 void cs_expect_finish_events(struct cs_expects *expects, struct cs_expect *it);
+
+/* A number of failovers: sees a change of the role's owner, and decides. */
+void cs_expect_see_owner(struct cs_expects *expects, struct cs_expect *it,
+                         const struct cs_record *record);
+void cs_expect_finish_failovers(struct cs_expects *expects, struct cs_expect *it);
+
+/* The first note by which the run's actions break the expectation after the end of the run
+ * (CS_NOTE_PENDING); NULL: there is none. */
+const struct cs_record *cs_expect_pending(const struct cs_expects *expects,
+                                          const struct cs_expect *it);
 
 /* Whether this is the one of the subject's outage limits that applies after such a failure. */
 bool cs_expect_limits(const struct cs_expects *expects, const struct cs_expect *it,

@@ -223,6 +223,15 @@ static const char *why_certain(const struct cs_expects *expects, const struct cs
                                "or use \"always\" or \"at\".",
                                cs_ow_name(record->subject), cs_expect_word(record->to));
     }
+    if (it->form == WITHIN && record->from != NULL && it->before) {
+        return cs_arena_printf(world->arena,
+                               "%s was already %s%s%s before action %s, which did not change that. "
+                               "If it must stay so, use \"always\".",
+                               cs_ow_name(record->subject), cs_expect_word(record->to),
+                               record->object == NULL ? "" : " on ",
+                               record->object == NULL ? "" : cs_ow_name(record->object),
+                               cs_ow_name(record->from));
+    }
     if (it->form == OUTAGE_AT_MOST && record->value >= world->now - it->start) {
         return cs_arena_printf(world->arena,
                                "it allows %s of downtime in %s of simulated time. Lower the limit, "
@@ -233,18 +242,35 @@ static const char *why_certain(const struct cs_expects *expects, const struct cs
     return NULL;
 }
 
+/* Takes back a pass if the run ended before a consequence that could break it. */
+static void review_pending(const struct cs_expects *expects, struct cs_expect *it)
+{
+    const struct cs_observed *world = expects->world;
+    const struct cs_record *note = cs_expect_pending(expects, it);
+    if (note == NULL) {
+        return;
+    }
+    it->verdict->verdict = CS_VERDICT_UNDECIDED;
+    it->verdict->is_explained = true;
+    it->verdict->sentence = cs_arena_printf(
+        world->arena,
+        "the run ended too early, at %s: %s would become %s at %s. Simulate a longer time",
+        cs_expect_clock(expects, world->now), note->subject, cs_expect_word(note->to),
+        cs_expect_clock(expects, note->value / CS_SECOND * CS_SECOND));
+}
+
 void cs_expect_review(const struct cs_expects *expects, struct cs_expect *it)
 {
     if (it->form == TARGET_OUTAGE || it->form == TARGET_LOSS) {
         review_target(expects, it);
-        return;
-    }
-    if (it->form == AT_END ||
-        ((it->form == ALWAYS || it->form == NEVER) && !it->record->has_value)) {
+    } else if (it->form == AT_END ||
+               ((it->form == ALWAYS || it->form == NEVER) && !it->record->has_value)) {
         review_end(expects, it);
-        return;
     }
-    const char *why = why_certain(expects, it);
+    if (it->verdict->verdict == CS_VERDICT_PASS) {
+        review_pending(expects, it);
+    }
+    const char *why = it->verdict->verdict == CS_VERDICT_PASS ? why_certain(expects, it) : NULL;
     if (why != NULL) {
         it->verdict->warning = cs_arena_printf(
             expects->world->arena, "Expectation %s cannot fail: %s", it->verdict->id, why);

@@ -83,6 +83,46 @@ static bool is_stalled(const struct cs_observed *world, const struct cs_ow_datab
     return database->instance >= 0 && is_frozen(world, database);
 }
 
+static bool has_manager_on(const struct cs_observed *world, struct cs_ow_ref machine)
+{
+    for (const struct cs_ow_copy *it = world->copies;
+         it < world->copies + world->counts[CS_OW_COPY]; it++) {
+        if (it->state == CS_OWS_RUNNING && it->machine.type == machine.type &&
+            it->machine.index == machine.index && it->component >= 0 &&
+            cs_same_text(world->components[it->component].type, "Management Server")) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A component serves its users only on the node that its registered address names, if it names one
+ * (X30). What IIS hosts on every node only counts beside the Management Server (X4). */
+static bool component_works(const struct cs_observed *world, int component)
+{
+    const struct cs_ow_component *of = &world->components[component];
+    const bool is_hosted = of->needs != NULL && strstr(of->needs, "IIS") != NULL &&
+                           !cs_same_text(of->type, "Management Server");
+    int registered = -1;
+    for (int i = 0; i < world->counts[CS_OW_REGISTERED]; i++) {
+        const struct cs_ow_thing *address = &world->things[CS_OW_REGISTERED][i];
+        registered = cs_same_text(address->name, of->type)
+                         ? cs_told_names_node(world, address->text)
+                         : registered;
+    }
+    for (const struct cs_ow_copy *it = world->copies;
+         it < world->copies + world->counts[CS_OW_COPY]; it++) {
+        if (it->component == component &&
+            (it->state == CS_OWS_RUNNING || it->state == CS_OWS_STANDING_IN) &&
+            (registered < 0 ||
+             (it->machine.type == CS_OW_NODE && it->machine.index == registered)) &&
+            (!is_hosted || has_manager_on(world, it->machine))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool cs_expect_works(const struct cs_expects *expects, struct cs_ow_ref who)
 {
     const struct cs_observed *world = expects->world;
@@ -94,6 +134,9 @@ bool cs_expect_works(const struct cs_expects *expects, struct cs_ow_ref who)
         return cs_told_software_works(world, who) &&
                (role < 0 ? !is_stalled(world, &world->databases[who.index])
                          : role_works(expects, role, true));
+    }
+    if (who.type == CS_OW_COMPONENT) {
+        return component_works(world, who.index);
     }
     if (who.type >= CS_OW_COMPUTER) {
         return cs_told_software_works(world, who);

@@ -92,13 +92,14 @@ static const char *times(const struct cs_expects *expects, int64_t count)
 static const char *times_wanted(const struct cs_expects *expects, const struct cs_expect *it)
 {
     const char *count = times(expects, it->record->value);
-    if (it->record->value == 0 && it->form != EVENT_AT_LEAST) {
+    const bool is_least = it->form == EVENT_AT_LEAST || it->form == FAILOVERS_AT_LEAST;
+    if (it->record->value == 0 && !is_least) {
         return "never";
     }
     return cs_arena_printf(expects->world->arena, "%s %s",
-                           it->form == EVENT_EXACTLY    ? "exactly"
-                           : it->form == EVENT_AT_LEAST ? "at least"
-                                                        : "at most",
+                           it->form == EVENT_EXACTLY || it->form == FAILOVERS_EXACTLY ? "exactly"
+                           : is_least                                                 ? "at least"
+                                                                                      : "at most",
                            count);
 }
 
@@ -115,7 +116,8 @@ static const char *event_text(const struct cs_expects *expects, const struct cs_
 static const char *outage_wanted(const struct cs_expects *expects, const struct cs_expect *it)
 {
     return cs_arena_printf(expects->world->arena, "%s %s",
-                           it->form == OUTAGE_AT_MOST ? "at most" : "at least",
+                           it->form == OUTAGE_AT_MOST || it->form == LOSS_AT_MOST ? "at most"
+                                                                                  : "at least",
                            cs_told_span(expects->world, it->record->value));
 }
 
@@ -163,6 +165,17 @@ static const char *loss_sentence(const struct cs_expects *expects, const struct 
                            after_failure(expects, it), limit);
 }
 
+/* "2 min of footage", "all data" */
+static const char *lost_text(const struct cs_expects *expects, const struct cs_expect *it)
+{
+    const char *data = it->record->object == NULL ? it->record->to : "data";
+    return it->lost.everything ? "all data"
+           : it->longest == 0
+               ? cs_arena_printf(expects->world->arena, "no %s", data)
+               : cs_arena_printf(expects->world->arena, "%s of %s",
+                                 length_of(expects, it->longest, it->record->value), data);
+}
+
 const char *cs_expect_wanted(const struct cs_expects *expects, const struct cs_expect *it)
 {
     struct cs_arena *arena = expects->world->arena;
@@ -197,6 +210,19 @@ const char *cs_expect_wanted(const struct cs_expects *expects, const struct cs_e
     case TARGET_LOSS:
         return cs_arena_printf(arena, "%s loses at most %s of %s%s", who, limit_of(expects, it),
                                data_text(expects, it), after_failure(expects, it));
+    case LOSS_AT_MOST:
+    case LOSS_AT_LEAST:
+        return cs_arena_printf(arena, "%s loses %s of %s", who, outage_wanted(expects, it),
+                               r->object == NULL ? r->to : "data");
+    case FAILOVERS_EXACTLY:
+    case FAILOVERS_AT_LEAST:
+    case FAILOVERS_AT_MOST:
+        return r->value == 0 && it->form != FAILOVERS_AT_LEAST
+                   ? cs_arena_printf(arena, "%s never fails over%s", who, after(expects, it))
+                   : cs_arena_printf(arena, "%s fails over %s%s", who, times_wanted(expects, it),
+                                     after(expects, it));
+    case MISSED:
+        return cs_arena_printf(arena, "%s misses its target", who);
     case PROPERTY:
         return cs_arena_printf(arena, "%s has %s", who, wanted);
     case VERDICT:
@@ -323,6 +349,22 @@ const char *cs_expect_sentence(const struct cs_expects *expects, const struct cs
                                after_failure(expects, it), limit_of(expects, it));
     case TARGET_LOSS:
         return loss_sentence(expects, it);
+    case LOSS_AT_MOST:
+    case LOSS_AT_LEAST:
+        return cs_arena_printf(arena, "%s lost %s (expected: %s)", who, lost_text(expects, it),
+                               outage_wanted(expects, it));
+    case FAILOVERS_EXACTLY:
+    case FAILOVERS_AT_LEAST:
+    case FAILOVERS_AT_MOST:
+        return cs_arena_printf(arena, "%s %s%s%s (expected: %s)", who,
+                               it->count == 0 ? "did not fail over" : "failed over ",
+                               it->count == 0 ? "" : times(expects, it->count), after(expects, it),
+                               times_wanted(expects, it));
+    case MISSED:
+        return cs_arena_printf(arena,
+                               "%s did not miss its target (expected: missed). If the weakness is "
+                               "gone, remove this expectation",
+                               who);
     case WITHIN:
         return late_text(expects, it);
     case AT:

@@ -13,14 +13,15 @@ static uint64_t lost_by(const struct cs_expects *expects, const struct cs_expect
     if (!it->about_work && it->since == world->now) {
         return it->state_seq;
     }
-    if (who.type == CS_OW_RESOURCE && it->about_work) {
+    const bool is_of_work = it->about_work || it->is_old_claim;
+    if (who.type == CS_OW_RESOURCE && is_of_work) {
         return world->resources[who.index].work_seq;
     }
     int group = cs_told_role(world, who);
     if (group < 0) {
         return it->state_seq;
     }
-    for (int i = 0; it->about_work && i < world->groups[group].resource_count; i++) {
+    for (int i = 0; is_of_work && i < world->groups[group].resource_count; i++) {
         const struct cs_ow_resource *resource =
             &world->resources[world->groups[group].resources[i]];
         if (resource->work_since == world->now && resource->work == CS_OWS_NOT_WORKING) {
@@ -30,8 +31,7 @@ static uint64_t lost_by(const struct cs_expects *expects, const struct cs_expect
     return world->groups[group].owner_seq;
 }
 
-/* Whether a subject in this state works. */
-static bool is_good(const char *state)
+bool cs_expect_is_good(const char *state)
 {
     static const char *const good[] = {"Online", "Up", "Running", "ONLINE", "working"};
     for (size_t i = 0; i < CS_LEN(good); i++) {
@@ -50,7 +50,7 @@ static bool is_consequence(const struct cs_expects *expects, const struct cs_exp
     const struct cs_trace *trace = expects->world->trace;
     const struct cs_record *record = cs_trace_find(trace, lost_by(expects, it));
     bool detected = false;
-    bool may_fail = is_good(it->record->to);
+    bool may_fail = cs_expect_is_good(it->record->to);
     if (record == NULL || (record->cause == 0 && record->kind != CS_KIND_ACTION)) {
         return it->before; /* the trace gives no reason */
     }
@@ -71,6 +71,9 @@ void cs_expect_settle_within(struct cs_expects *expects, struct cs_expect *it, c
     cs_time now = expects->world->now;
     cs_time due = cs_expect_deadline(it);
     bool holds = cs_expect_holds(expects, it);
+    /* An Online from before the action only counts while the role or resource works. */
+    it->is_old_claim = it->is_old_claim && holds;
+    holds = holds && (!it->is_old_claim || cs_expect_works(expects, it->who));
     if (it->held && !holds && it->reached >= 0 && is_consequence(expects, it)) {
         it->left = it->left < 0 ? now : it->left;
         it->before = false;

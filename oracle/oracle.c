@@ -537,7 +537,8 @@ static void conclude(struct judge *judge)
         failed |= result->rules[i].verdict == CS_VERDICT_FAIL && !result->rules[i].fail_expected;
     }
     for (size_t i = 0; i < result->expectation_count; i++) {
-        failed |= result->expectations[i].verdict == CS_VERDICT_FAIL;
+        failed |= result->expectations[i].verdict == CS_VERDICT_FAIL &&
+                  !result->expectations[i].fail_expected;
         undecided |= result->expectations[i].verdict == CS_VERDICT_UNDECIDED;
     }
     for (size_t i = 0; i < trace->count; i++) {

@@ -55,6 +55,7 @@ struct cs_expect_verdict {
     /* Of a target: the longest outage that counts for it, or the most data that was lost at once,
      * in microseconds; CS_TIME_MAX: all data. */
     cs_time measured;
+    bool fail_expected; /* a missed target that the scenario expects: it doesn't fail the run */
     bool tested; /* the run had a failure that it is for, and left none out */
     bool is_explained; /* undecided for a reason that `sentence` has: not merely a short run */
     const char *warning; /* why it could not have failed, with the remedy; NULL: it could */

@@ -173,25 +173,29 @@ static void add_gathered(const struct cs_story *story, struct cs_risks *found)
     }
 }
 
-/* Recording servers that a cut link keeps from a Management Server that works. */
+/* Recording servers and standbys without a Management Server, although one works: a link is cut, or
+ * they have had time enough to reconnect. */
 static void add_unmanaged(const struct cs_story *story, struct cs_risks *found)
 {
     const cs_time end = story->horizon;
     const char *manager = NULL;
+    cs_time managed_since = 0;
     const struct cs_record *on = NULL;
-    bool has_domains = cs_first_of_type(story, CS_PT_DOMAIN) != NULL;
-    while (has_domains && (on = cs_next_link(story, on, NULL, "on", NULL)) != NULL) {
+    while ((on = cs_next_link(story, on, NULL, "on", NULL)) != NULL) {
         if (cs_is_component(story, on->subject, "Management Server") &&
             cs_is_in_state(story, on->subject, "Running", end)) {
             manager = on->object;
+            managed_since = cs_last_record(story, CS_KIND_STATE, on->subject, end)->t_us;
         }
     }
     while (manager != NULL && (on = cs_next_link(story, on, NULL, "on", NULL)) != NULL) {
-        if (cs_is_component(story, on->subject, "Recording Server") &&
+        const bool records = cs_is_component(story, on->subject, "Recording Server");
+        if ((records || cs_is_component(story, on->subject, "Failover Recording Server")) &&
             cs_is_in_state(story, on->subject, "Waiting", end) &&
             !cs_is_in_state(story, on->object, "Frozen", end) &&
-            cs_cut_between(story, on->object, manager, end) != NULL) {
-            cs_risk_add(found, CS_RISK_UNMANAGED,
+            (end - managed_since > 5 * CS_MINUTE ||
+             cs_cut_between(story, on->object, manager, end) != NULL)) {
+            cs_risk_add(found, records ? CS_RISK_UNMANAGED : CS_RISK_STANDBY_UNMANAGED,
                         cs_last_record(story, CS_KIND_STATE, on->subject, end),
                         cs_story_name(on->object));
         }

@@ -379,6 +379,26 @@ static void add_tokens(struct finder *finder)
     }
 }
 
+/* What the run noted when it ended. The expiry of tokens has a risk of its own. */
+static void add_last_notes(struct finder *finder)
+{
+    const struct cs_story *story = finder->story;
+    const bool has_tokens = finder->found->count > 0;
+    for (const struct cs_record *at = story->end - 1; at > story->begin && at->kind == CS_KIND_NOTE;
+         at--) {
+        const struct cs_served *served = cs_served_find(finder->outages, at->subject);
+        if (strcmp(at->what, CS_NOTE_WRONG_ADDRESS) == 0) {
+            note(finder, CS_RISK_WRONG_ADDRESS, cs_story_name(at->subject), at);
+        } else if (strcmp(at->what, CS_NOTE_PENDING) == 0 && !has_tokens && served != NULL &&
+                   served->kind == CS_SERVED_CLIENT &&
+                   (cs_is_client(served, CS_CLIENT_LOG_IN) ||
+                    cs_is_client(served, CS_CLIENT_RECORDING)) &&
+                   (served->n_outages == 0 || !served->outages[served->n_outages - 1].lasts)) {
+            note(finder, CS_RISK_PENDING, cs_story_name(at->subject), at);
+        }
+    }
+}
+
 /* ---- Nodes, the witness and their votes ---- */
 
 static bool has_vote(const struct cs_story *story, const char *id)
@@ -461,6 +481,7 @@ struct cs_risks cs_risks_find(const struct cs_story *story, const struct cs_outa
     finder.found = &found;
     finder.has_pool = cs_count_components(story, "Failover Recording Server") > 1;
     add_tokens(&finder);
+    add_last_notes(&finder);
     if (!cs_is_in_state(story, story->cluster, "Down", story->horizon)) {
         add_members(&finder);
     }

@@ -25,8 +25,10 @@ static const void *run_one(void *context, size_t job, struct cs_arena *results)
     const struct repeater *repeater = context;
     const struct cs_repetition *repetition = repeater->repetition;
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
-    const struct cs_trace *trace = cs_replication_trace(arena, &repeater->replications,
-                                                        (uint32_t)job);
+    struct cs_replications replications = repeater->replications;
+    replications.options.seed += repetition->varies_seed ? job : 0;
+    const struct cs_trace *trace = cs_replication_trace(
+        arena, &replications, repetition->varies_seed ? 0 : (uint32_t)job);
     struct cs_oracle **oracle = &repeater->oracles[job % repeater->window];
     *oracle = *oracle == NULL ? cs_oracle_new(repeater->replications.head) : *oracle;
     const struct cs_judgement *judgement = cs_oracle_judge_rest(*oracle, trace);

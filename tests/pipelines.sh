@@ -1,6 +1,6 @@
 #!/bin/bash
 # tests/pipelines.sh [PROGRAM]: runs the commands of the pipelines in docs/testing.md as a build server
-# does, in the current folder. It has what the page asks for: scenarios/ and clustersim.deb. With
+# does, in the current folder. It has what the page asks for: tests/ and clustersim.deb. With
 # PROGRAM, apt-get installs nothing but a link to this program.
 set -euo pipefail
 page=$(dirname -- "${BASH_SOURCE[0]}")/../docs/testing.md
@@ -41,8 +41,9 @@ for server in Jenkins GitLab GitHub; do
     commands=$(commands_of "$server")
     echo "== $server"
     result=0
-    sh -ec "$commands" </dev/null || result=$?
-    [[ $commands == *--require-golden* ]] || { echo "$server: without --require-golden"; status=2; }
+    sh -ec "$(grep -v '^rm ' <<<"$commands")" </dev/null || result=$?
+    sh -ec "$(grep '^rm ' <<<"$commands")" # what Jenkins does in any case
+    [ "$server" != Jenkins ] || [ ! -e .clustersim ] || { echo "$server: leaves .clustersim"; status=2; }
     [[ $commands == *--strict* ]] || { echo "$server: without --strict"; status=2; }
     [ -s junit.xml ] || { echo "$server: without junit.xml"; status=2; }
     [ "$result" -eq 0 ] || status=$result

@@ -17,4 +17,8 @@ size_t cs_check_worst(const struct cs_design_review *const *reviews, size_t coun
  * out. */
 void cs_check_counts(const size_t of[CS_PRIORITIES], bool all, struct cs_text *out);
 
+/* A line for each check that the design accepts. */
+void cs_check_print_accepted(struct cs_paper *paper, struct cs_arena *arena,
+                             const struct cs_design_review *review);
+
 #endif

@@ -101,7 +101,9 @@ struct cs_design_review *cs_design_review_of(struct cs_arena *arena, const struc
                                                   check->what_to_do,
                                                   review->applied[i],
                                                   0,
-                                                  review->needs[i] != NULL && !review->applied[i]};
+                                                  review->needs[i] != NULL && !review->applied[i],
+                                                  review->accepted[i],
+                                                  review->n_accepted[i]};
         }
     }
     result->n_left_out = CS_CHECKS - result->n_checks;
@@ -111,7 +113,8 @@ struct cs_design_review *cs_design_review_of(struct cs_arena *arena, const struc
     }
     for (size_t i = 0; i < result->n_checks; i++) {
         const struct cs_design_check *check = &result->checks[i];
-        result->passed += check->applies && check->n_findings == 0;
+        result->passed += check->applies && check->n_findings + check->n_accepted == 0;
+        result->accepted += check->n_accepted > 0;
         result->not_applicable += !check->applies && !check->is_unchecked;
         result->not_checked += check->is_unchecked;
     }

@@ -44,20 +44,23 @@ static void print_verdict(struct cs_paper *paper, const struct screen *screen)
     struct cs_text text = {0};
     size_t failed = 0;
     for (size_t i = 0; i < screen->count; i++) {
-        failed += screen->reviews[i]->of[CS_PRIORITY_ERROR] > 0;
+        failed += cs_review_fails(screen->reviews[i]);
     }
     bool passed = failed == 0 && screen->n_unread == 0;
     cs_text_puts(&text, passed ? "PASSED: " : "FAILED: ");
-    if (screen->of[0] + screen->of[1] + screen->of[2] == 0) {
+    if (failed > 0 && screen->of[CS_PRIORITY_ERROR] + screen->of[CS_PRIORITY_WARNING] == 0) {
+        cs_text_puts(&text, "warnings about the input");
+    } else if (screen->of[0] + screen->of[1] + screen->of[2] == 0) {
         cs_text_puts(&text, "no errors, warnings or recommendations");
     } else {
-        cs_text_puts(&text, screen->of[CS_PRIORITY_ERROR] == 0 ? "no errors, " : "");
+        cs_text_puts(&text, screen->of[CS_PRIORITY_ERROR] + failed == 0 ? "no errors, " : "");
         cs_check_counts(screen->of, false, &text);
     }
     if (screen->count == 1) {
         cs_text_printf(&text, " in %s", cs_path_settle(screen->arena, screen->reviews[0]->file));
     } else if (failed > 0) {
-        cs_text_printf(&text, "; %zu of %zu files have errors", failed, screen->count);
+        cs_text_printf(&text, "; %zu of %zu files have errors%s", failed, screen->count,
+                       screen->reviews[0]->is_strict ? " or warnings" : "");
     } else {
         cs_text_printf(&text, " in %zu files", screen->count);
     }
@@ -106,6 +109,23 @@ static void print_findings(struct cs_paper *paper, const struct screen *screen,
     }
 }
 
+void cs_check_print_accepted(struct cs_paper *paper, struct cs_arena *arena,
+                             const struct cs_design_review *review)
+{
+    for (const struct cs_design_check *it = review->checks; it < review->checks + review->n_checks;
+         it++) {
+        if (it->accepted != NULL) {
+            cs_paper_text(
+                paper, 0, CS_INK_PLAIN,
+                it->n_accepted > 0
+                    ? cs_arena_printf(arena, "Accepted: %s (%s)", it->id, it->accepted)
+                    : cs_arena_printf(arena,
+                                      "%s has no finding to accept. Remove it from \"Accepted\".",
+                                      it->id));
+        }
+    }
+}
+
 static void print_review(struct cs_paper *paper, const struct screen *screen)
 {
     const struct cs_design_review *review = screen->reviews[0];
@@ -119,6 +139,7 @@ static void print_review(struct cs_paper *paper, const struct screen *screen)
         print_findings(paper, screen, summary);
         cs_paper_gap(paper);
     }
+    cs_check_print_accepted(paper, screen->arena, review);
     if (summary->unknown != NULL) {
         cs_paper_text(paper, 0, CS_INK_DOUBT, summary->unknown);
     }

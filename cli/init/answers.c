@@ -389,15 +389,17 @@ static const char *take_camera_count(struct cs_arena *arena, struct cs_first *fi
 /* What is wrong with what will be written; NULL: nothing. */
 static const char *check_written(struct cs_arena *arena, const struct cs_first *first)
 {
-    struct cs_first checked = *first;
     struct cs_text text = {0};
     struct cs_diags diags;
-    checked.scenario = first->design != NULL;
-    cs_first_write(&checked, NULL, &text);
     cs_diags_init(&diags, arena);
-    bool good = checked.scenario
-                    ? cs_scenario_read(arena, first->path, text.bytes, text.length, NULL, &diags) !=
-                          NULL
+    if (first->design != NULL) {
+        cs_text_printf(&text, "{\"design\":%s,\"until\":\"1h\",\"targets\":%s}", first->design_json,
+                       first->targets == NULL ? "{}" : first->targets);
+    } else {
+        cs_first_write_design(first, NULL, &text);
+    }
+    bool good = first->design != NULL
+                    ? cs_scenario_read(arena, "", text.bytes, text.length, NULL, &diags) != NULL
                     : cs_design_read(arena, "", text.bytes, text.length, NULL, &diags) != NULL;
     cs_text_free(&text);
     if (good || diags.count == 0) {
@@ -477,11 +479,9 @@ static const struct cs_design *design_of(struct cs_arena *arena, const struct cs
     if (first->design != NULL) {
         return first->design;
     }
-    struct cs_first alone = *first;
     struct cs_text text = {0};
     struct cs_diags diags;
-    alone.scenario = false;
-    cs_first_write(&alone, NULL, &text);
+    cs_first_write_design(first, NULL, &text);
     cs_diags_init(&diags, arena);
     const struct cs_design *design = cs_design_read(arena, "", text.bytes, text.length, NULL,
                                                     &diags);
@@ -489,39 +489,49 @@ static const struct cs_design *design_of(struct cs_arena *arena, const struct cs
     return design;
 }
 
-/* Takes a name of the design's catalogue. `wrong` says which other answers there are. */
-static const char *take_failure(struct cs_arena *arena, struct cs_first *first, const char *answer,
-                                const char *wrong)
+/* Takes a name of the design's suite or catalogue. `wrong` says which other answers there are. */
+static const char *take_named_test(struct cs_arena *arena, struct cs_first *first,
+                                   const char *answer, const char *wrong)
 {
-    const struct cs_design *design = design_of(arena, first);
-    if (design == NULL) {
-        return wrong;
-    }
-    const struct cs_catalogue *catalogue = cs_catalogue_of(arena, design);
-    const char **names = CS_NEW_ARRAY(arena, const char *, catalogue->count + 1);
+    const struct cs_design_tests tests = cs_design_tests(arena, first->tested);
+    const struct cs_catalogue *catalogue = cs_catalogue_of(arena, first->tested->design);
+    const char **names = CS_NEW_ARRAY(arena, const char *, catalogue->count + tests.count + 1);
     for (size_t i = 0; i < catalogue->count; i++) {
         const struct cs_hazard *process = catalogue->list[i].repaired_as;
         names[i] = catalogue->list[i].fault.name;
         if (cs_same_name(names[i], answer) ||
             (process != NULL && process->target != NULL && cs_same_name(process->name, answer))) {
-            first->failure = &catalogue->list[i];
-            first->failure_design = design;
+            first->test = (struct cs_design_test){.kind = CS_TEST_CATALOGUE,
+                                                  .failure = &catalogue->list[i]};
             return NULL;
         }
     }
-    const char *nearest = cs_nearest(answer, names, catalogue->count);
-    return cs_arena_printf(arena, "%s, or a name from `clustersim faults` such as \"%s\"", wrong,
-                           nearest == NULL ? names[0] : nearest);
+    for (size_t i = 0; i < tests.count; i++) {
+        names[catalogue->count + i] = tests.list[i].name;
+        if (cs_same_name(tests.list[i].name, answer)) {
+            first->test = tests.list[i];
+            return NULL;
+        }
+    }
+    const char *nearest = cs_nearest(answer, names, catalogue->count + tests.count);
+    return cs_arena_printf(
+        arena, "%s, a test of `init suite`, or a name from `clustersim faults`, such as \"%s\"",
+        wrong, nearest == NULL ? names[0] : nearest);
 }
 
 static const char *take_fault(struct cs_arena *arena, struct cs_first *first, const char *answer)
 {
-    const char *wrong = cs_first_choose(arena, cs_first_faults, CS_FIRST_FAULTS, answer,
-                                        &first->fault);
-    if (wrong != NULL) {
-        return take_failure(arena, first, answer, wrong);
+    int word = 0;
+    const char *wrong = cs_first_choose(arena, cs_test_words, CS_TEST_WORDS, answer, &word);
+    const struct cs_design *design = first->scenario ? design_of(arena, first) : NULL;
+    if (design == NULL) {
+        return first->scenario ? check_written(arena, first) : wrong;
     }
-    const char *lacking = cs_first_lacks(first);
+    first->tested = cs_tested_of(arena, design);
+    if (wrong != NULL) {
+        return take_named_test(arena, first, answer, wrong);
+    }
+    const char *lacking = cs_test_for_word(first->tested, word, &first->test);
     return lacking != NULL ? cs_arena_printf(arena, "%s requires %s", answer, lacking) : NULL;
 }
 
@@ -802,7 +812,9 @@ const struct cs_question cs_questions[CS_QUESTIONS] = {
     {"monitoring", "Monitoring of hung services: none, alert or restart", "none",
      cs_first_take_monitoring, .is_asked = is_detailed},
     {"edge-storage", .usual = "none", .take = take_edge_storage},
-    {"fault", "Fault: power-loss, restart, public-cable, heartbeat-network, storage or disk",
+    {"fault",
+     "Fault: power-loss, restart, public-cable, heartbeat-network, storage, disk, crashes or "
+     "configurator",
      "power-loss", take_fault, .is_asked = is_scenario},
     {"target", "Longest acceptable outage, such as 5m, or Log in=5m; Recording=99.9%", "none",
      .take = take_targets},

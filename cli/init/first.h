@@ -5,6 +5,7 @@
 
 #include "models/design/design.h"
 #include "sim/base/text.h"
+#include "study/suite/tests.h"
 
 enum {
     CS_FIRST_NAME = 15, /* letters, as NetBIOS has it */
@@ -79,15 +80,14 @@ struct cs_first {
     /* The same, with those for servers of the table; NULL: there are none. */
     const char *table_targets;
 
-    int fault; /* place in cs_first_faults */
-    /* Or else a failure of the catalogue, with the design that it is of; NULL. */
-    const struct cs_failure *failure;
-    const struct cs_design *failure_design;
+    /* Of a scenario, once its fault is chosen. */
+    const struct cs_tested *tested;
+    struct cs_design_test test;
 
-    /* Of a scenario for a design that exists: the design, its path as the scenario names it, and
-     * where the scenario will be. NULL otherwise. */
+    /* Of a scenario for a design that exists: the design, as JSON too, and its path as the scenario
+     * names it. NULL otherwise. */
     const struct cs_design *design;
-    const char *design_path, *path;
+    const char *design_json, *design_path;
 };
 
 /* Failover recording servers of all kinds. The hot ones come first, the pool last. */
@@ -171,19 +171,19 @@ void cs_first_put_design(const struct cs_first *first, struct cs_text *out);
 
 /* ---- The scenario ---- */
 
-enum { CS_FIRST_FAULTS = 6 };
-extern const char *const cs_first_faults[CS_FIRST_FAULTS];
-
-/* What the design lacks for the fault, such as "shared storage"; NULL: nothing. */
-const char *cs_first_lacks(const struct cs_first *first);
-
 /* The database of the template "sql". */
 #define CS_FIRST_DATABASE_NAME "AppData"
 
 /* The service or role that the cluster is for; NULL when it has no role. */
 const char *cs_first_service(const struct cs_first *first);
 
-/* Adds the file. `schema`: what its $schema says; NULL: nothing. */
-void cs_first_write(const struct cs_first *first, const char *schema, struct cs_text *out);
+/* Add the file. `schema`: what its $schema says; NULL: nothing. The second returns an exit status,
+ * and has said what went wrong. */
+void cs_first_write_design(const struct cs_first *first, const char *schema, struct cs_text *out);
+int cs_first_write_scenario(const struct cs_first *first, const char *schema, struct cs_text *out);
+
+/* The same for any test of the design. */
+int cs_first_write_test(const struct cs_first *first, const struct cs_design_test *test,
+                        const struct cs_test_file *file, struct cs_text *out);
 
 #endif

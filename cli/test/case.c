@@ -11,6 +11,7 @@
 #include "models/run.h"
 #include "reports/document/document.h"
 #include "reports/story/explain.h"
+#include "scenarios/src/check/check.h"
 #include "scenarios/src/reader/file.h"
 #include "scenarios/src/reader/json.h"
 #include "sim/kernel/kernel.h"
@@ -206,7 +207,8 @@ static struct cs_expected result_of(const struct cs_expect_verdict *verdict)
     return (struct cs_expected){.id = verdict->id,
                                 .clause = verdict->expected,
                                 .runs = 1,
-                                .passed = verdict->verdict == CS_VERDICT_PASS,
+                                .passed = verdict->verdict == CS_VERDICT_PASS ||
+                                          verdict->fail_expected,
                                 .undecided = verdict->verdict == CS_VERDICT_UNDECIDED,
                                 .measured = verdict->took >= 0,
                                 .least = verdict->took,
@@ -218,7 +220,7 @@ static void judge_expectation(struct cs_running *run, const struct cs_expect_ver
 {
     const struct cs_scenario *scenario = run->scenario;
     run->result->expectations += verdict->verdict == CS_VERDICT_PASS;
-    if (verdict->verdict == CS_VERDICT_PASS) {
+    if (verdict->verdict == CS_VERDICT_PASS || verdict->fail_expected) {
         return;
     }
     bool undecided = verdict->verdict != CS_VERDICT_FAIL;
@@ -370,6 +372,35 @@ static void stopped_early(struct cs_running *run, const struct cs_run_summary *s
     cs_case_fail(run, CS_OUTCOME_FAILED, CS_EXIT_FAILED);
 }
 
+/* ---- The review of a design ---- */
+
+static void review(struct cs_running *run)
+{
+    struct cs_diags diags;
+    cs_diags_init(&diags, run->arena);
+    const struct cs_review *found = cs_review_load(
+        run->arena, run->planned->design, &(struct cs_load_options){.regular = true}, &diags);
+    if (found == NULL) {
+        tell_mistakes(run, &diags);
+        return;
+    }
+    for (size_t i = 0; i < found->n_findings; i++) {
+        const struct cs_finding *finding = found->sorted[i];
+        const struct cs_check *check = &cs_checks[finding->check];
+        if (check->severity != CS_SEVERITY_ADVICE) {
+            struct cs_problem *problem = cs_case_add_problem(
+                run, "review",
+                cs_arena_printf(run->arena, "%s %s: %s. %s",
+                                check->severity == CS_SEVERITY_ERROR ? "Error" : "Warning",
+                                check->id, finding->found, check->what_to_do));
+            problem->id = check->id;
+            problem->file = finding->file;
+            problem->line = finding->line;
+            cs_case_fail(run, CS_OUTCOME_FAILED, CS_EXIT_FAILED);
+        }
+    }
+}
+
 /* ---- The command that repeats the test case alone ---- */
 
 /* Whether only `clustersim test` checks it, not `clustersim run`. */
@@ -419,7 +450,13 @@ static void add_run(const struct cs_running *run, struct cs_text *command)
 static const char *replay_of(const struct cs_running *run)
 {
     struct cs_text command = {0};
-    (is_of_suites(run) ? add_test : add_run)(run, &command);
+    if (run->planned->is_review) {
+        cs_text_puts(&command, "clustersim check");
+        cs_add_path(&command, cs_path_settle(run->arena, run->planned->design));
+        cs_text_puts(&command, " --strict");
+    } else {
+        (is_of_suites(run) ? add_test : add_run)(run, &command);
+    }
     return cs_text_keep(run->arena, &command);
 }
 
@@ -476,6 +513,8 @@ void cs_case_run(struct cs_arena *arena, const struct cs_planned *planned,
     result->outcome = CS_OUTCOME_PASSED;
     if (planned->is_story) {
         *golden = cs_golden_orphan(&run);
+    } else if (planned->is_review) {
+        review(&run);
     } else if (can_run(&run) && !is_too_long(&run)) {
         run_scenario(&run);
         if (rules->strict && result->n_warnings > 0) {
@@ -522,7 +561,7 @@ bool cs_case_check(struct cs_arena *arena, const struct cs_planned *planned,
 {
     struct cs_running run = {.arena = arena, .planned = planned, .rules = rules, .result = result};
     *result = cs_case_skipped(planned, "--list");
-    if (planned->is_story) {
+    if (planned->is_story || planned->is_review) {
         return true;
     }
     return can_run(&run);

@@ -37,6 +37,8 @@ static void tell_difference(struct cs_running *run, const struct cs_golden *gold
             at_line(run->arena, old, diff->first_old),
             at_line(run->arena, &golden->lines, diff->first_new));
     }
+    sentence = cs_arena_printf(run->arena, "%s. %s",
+                               cs_golden_effect(run->story, old, &golden->lines), sentence);
     struct cs_problem *problem = cs_case_add_problem(
         run, "golden",
         holds ? cs_arena_printf(run->arena, "%s. If the new behaviour is right, run --update",

@@ -86,7 +86,9 @@ static void add_found(struct cs_plan *plan, const char *file)
         }
         break;
     case CS_FILE_OTHER:
-        add_met(plan, file, CS_MET_OTHER);
+        if (!cs_ends_with(file, ".schema.json")) { /* `init` writes it beside the tests */
+            add_met(plan, file, CS_MET_OTHER);
+        }
         break;
     case CS_FILE_SCENARIO:
     case CS_FILE_BAD:

@@ -22,6 +22,7 @@ struct cs_planned {
     uint64_t seed;
     const struct cs_diags *mistakes; /* why it cannot run, if that is known already; NULL */
     bool is_suite;                   /* the errors are those of the suite, or of its paths */
+    bool is_review;                  /* no scenario, but the review of `design` */
     bool is_story;                   /* a golden file without a scenario */
 };
 

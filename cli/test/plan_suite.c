@@ -354,6 +354,23 @@ static void add_scenario(struct planning *planning, const struct cs_planned *sce
     }
 }
 
+/* The review is of the design as it is, without the suite's changes. */
+static void add_review(struct planning *planning)
+{
+    struct cs_arena *arena = planning->plan->arena;
+    const struct cs_suite_file *suite = planning->suite;
+    *cs_plan_new_case(planning->plan) = (struct cs_planned){
+        .name = suite->n_paths == 0 ? planning->name
+                                    : cs_arena_printf(arena, "%s:review", planning->name),
+        .file = planning->file,
+        .suite = planning->file,
+        .design = cs_plan_design(arena, planning->file, suite->review),
+        .title = suite->title,
+        .tags = suite->tags,
+        .n_tags = suite->n_tags,
+        .is_review = true};
+}
+
 void cs_plan_add_suite(struct cs_plan *plan, const char *file)
 {
     struct cs_arena *arena = plan->arena;
@@ -373,6 +390,9 @@ void cs_plan_add_suite(struct cs_plan *plan, const char *file)
     drop_doubles(&planning.found);
     for (size_t i = 0; i < planning.found.count; i++) {
         add_scenario(&planning, &planning.found.cases[i]);
+    }
+    if (planning.suite != NULL && planning.suite->review != NULL) {
+        add_review(&planning);
     }
     tell_mistakes(&planning);
     if (!clear) { /* its meaning is unclear: its test cases only served to find more errors */

@@ -18,4 +18,7 @@ CS_MUST_USE const struct cs_recorder_list *cs_recorders_read(struct cs_arena *ar
                                                              const char *bytes, size_t length,
                                                              struct cs_list_error *error);
 
+/* Whether the bytes are a table of recording servers; if `may_be_faulty`, its titles suffice. */
+bool cs_recorders_is_table(const char *bytes, size_t length, bool may_be_faulty);
+
 #endif

@@ -468,3 +468,13 @@ const struct cs_recorder_list *cs_recorders_read(struct cs_arena *arena, const c
                       : reading.wrong;
     return error->text == NULL ? reading.list : NULL;
 }
+
+bool cs_recorders_is_table(const char *bytes, size_t length, bool may_be_faulty)
+{
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    struct cs_list_error error;
+    const bool is_table = cs_recorders_read(arena, bytes, length, &error) != NULL ||
+                          (may_be_faulty && error.is_table);
+    cs_arena_free(arena);
+    return is_table;
+}

@@ -1,6 +1,7 @@
 /* models/actions/actions.c: when the actions of the scenario are due, and how they are told. */
 #include "models/actions/actions.h"
 
+#include "models/actions/conditions.h"
 #include "models/actions/runbook.h"
 #include "models/actions/standing.h"
 #include "models/actions/strikes.h"
@@ -25,7 +26,7 @@ void cs_actions_index(struct cs_world *w, struct cs_arena *arena)
     }
     for (int i = count - 1; i >= 0; i--) { /* so that each list is in the scenario's order */
         const struct cs_action_spec *action = &w->scenario->actions[i];
-        if (action->when == CS_WHEN_AFTER) {
+        if (action->when == CS_WHEN_AFTER || action->when == CS_WHEN_FINISHED) {
             next[i] = first[action->after];
             first[action->after] = i;
         }
@@ -91,37 +92,28 @@ void cs_actions_place(struct cs_world *w)
     cs_actions_observe(w);
 }
 
-static const char *state_seen(const struct cs_world *w, const struct cs_action_spec *action)
-{
-    int which = action->observed;
-    enum cs_part_id kind = action->observed_kind;
-    return kind == CS_PT_NODE       ? cs_node_state_name(w->nodes[which].shown)
-           : kind == CS_PT_GROUP    ? cs_group_state_name(w->groups[which].shown)
-           : kind == CS_PT_RESOURCE ? cs_machine_resource.states[w->resources[which].state].name
-           : kind == CS_PT_NETWORK  ? cs_network_state_name(w->networks[which].shown)
-                                    : cs_machine_database.states[w->databases[which].state].name;
-}
-
-static bool is_seen(const struct cs_world *w, const struct cs_action_spec *action)
-{
-    if (strcmp(state_seen(w, action), action->observed_state) != 0) {
-        return false;
-    }
-    return action->observed_kind != CS_PT_GROUP || action->observed_owner == CS_NONE ||
-           w->groups[action->observed].owner == action->observed_owner;
-}
-
 void cs_actions_observe(struct cs_world *w)
 {
-    int32_t *at = &w->g->observing;
-    while (*at != CS_NONE) {
-        int i = *at;
-        if (is_seen(w, &w->scenario->actions[i])) {
+    /* First find all that are due: one that is posted makes the instant go on. */
+    int32_t due = CS_NONE, *last_due = &due;
+    for (int32_t *at = &w->g->observing; *at != CS_NONE;) {
+        const int32_t i = *at;
+        if (cs_condition_holds(w, &w->scenario->actions[i])) {
             *at = w->actions[i].next;
-            post(w, i, cs_world_now(w));
+            *last_due = i;
+            last_due = &w->actions[i].next;
         } else {
             at = &w->actions[i].next;
         }
+    }
+    *last_due = CS_NONE;
+    for (int32_t i = due; i != CS_NONE; i = w->actions[i].next) {
+        const struct cs_action_spec *action = &w->scenario->actions[i];
+        const uint64_t cause = w->kernel.state->cause;
+        cs_because(&w->kernel,
+                   action->when == CS_WHEN_FINISHED ? w->actions[action->after].record : cause);
+        post(w, i, cs_world_now(w));
+        cs_because(&w->kernel, cause);
     }
 }
 
@@ -295,7 +287,11 @@ void cs_action_failed(struct cs_world *w, uint32_t i, struct cs_outcome outcome)
 static void release_others(struct cs_world *w, uint32_t i)
 {
     for (int k = w->first_after[i]; k != CS_NONE; k = w->next_after[k]) {
-        post(w, k, cs_world_now(w));
+        if (w->scenario->actions[k].when == CS_WHEN_FINISHED) {
+            watch(w, k);
+        } else {
+            post(w, k, cs_world_now(w));
+        }
     }
     int after = (int)i + 1;
     if (after < w->scenario->n_actions && !w->scenario->actions[after].of_hazard &&

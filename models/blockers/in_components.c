@@ -298,7 +298,7 @@ bool cs_component_blocks(struct cs_walk *walk, int component, int machine)
     (void)cs_process_blocks(walk, component, machine);
     if ((needs & CS_NEEDS_DATABASE) != 0 && it->database != CS_NONE) {
         (void)cs_database_blocks(walk, it->database, machine, cs_component_must_write(it->type));
-        if (copy != CS_NONE) {
+        if (copy != CS_NONE && w->copy_runs[copy].state != CS_COPY_ABSENT) {
             refusal_blocks(walk, copy);
         }
     }

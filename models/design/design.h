@@ -532,6 +532,9 @@ struct cs_design {
 int cs_count_parts(const struct cs_design *design, enum cs_part_id kind);
 const char *cs_part_name(const struct cs_design *design, enum cs_part_id kind, int place);
 
+/* The first component of the type; CS_NONE. */
+int cs_first_component(const struct cs_design *design, enum cs_component_id type);
+
 /* The computer that runs the Management Server; CS_NONE if there is none, or it is in a role. */
 int cs_management_computer(const struct cs_design *design);
 
@@ -620,6 +623,7 @@ extern const struct cs_step cs_steps[CS_STEPS];
 enum cs_when {
     CS_WHEN_AT,      /* at `delay` */
     CS_WHEN_AFTER,   /* `delay` after action number `after` was performed */
+    CS_WHEN_FINISHED, /* `delay` after action number `after` has finished (conditions.h) */
     CS_WHEN_OBSERVED /* `delay` after the entity is seen in the state: the first time since the
                         action before it in the list was performed, or since the start */
 };
@@ -627,12 +631,14 @@ enum cs_when {
 struct cs_action_spec {
     const char *id; /* given, or "a1", "a2", … by place; of a hazard: its name */
     uint32_t line;  /* of the scenario's file, for messages; 0: it does not stand there */
+    int repetitions; /* of actions in that file, up to this one: its place there is so much lower */
     enum cs_verb_id verb;
     enum cs_when when;
     cs_time delay;
-    int after; /* AFTER: an action with a smaller or larger number, never in a circle */
+    int after; /* AFTER, FINISHED: an action with a smaller or larger number, never in a circle */
     enum cs_part_id observed_kind; /* OBSERVED */
-    int observed;
+    int observed;               /* its place in the design; not of a client … */
+    const char *observed_client; /* … which is named as in the trace, "client/Log in" */
     const char *observed_state; /* a static name of a state */
     int observed_owner;         /* groups: the node that must own it; CS_NONE: any */
     union {                     /* the places of what it names (members.def); CS_NONE when absent */
@@ -721,8 +727,7 @@ struct cs_crew {
 /* Expectations travel in the trace as they are: see the kind "expect". */
 struct cs_expectation {
     const char *id;      /* given, or "e1", … */
-    const char *form;    /* within, at, always, never, at-end, event-exactly, event-at-least,
-                            event-at-most, outage-at-most, outage-at-least, verdict */
+    const char *form;    /* "within" …: see docs/specification/trace-records.md */
     const char *subject; /* "group/…", "node/…", "vote/<node>", "cluster/…", "rule/…" … */
     const char *object;  /* an owner "node/…", or what an event is about; NULL */
     const char *to;      /* the state, the event id, the verdict; NULL for outages */

@@ -43,6 +43,16 @@ const char *cs_part_name(const struct cs_design *design, enum cs_part_id kind, i
     return name;
 }
 
+int cs_first_component(const struct cs_design *design, enum cs_component_id type)
+{
+    for (int i = 0; i < design->n_components; i++) {
+        if (design->components[i].type == type) {
+            return i;
+        }
+    }
+    return CS_NONE;
+}
+
 int cs_management_computer(const struct cs_design *design)
 {
     for (int i = 0; i < design->n_components; i++) {

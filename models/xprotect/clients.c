@@ -324,6 +324,25 @@ static enum lack beside_manager(struct view *view)
     return why;
 }
 
+bool cs_component_serves(const struct cs_world *w, int component)
+{
+    struct view view = {.w = w, .component = component, .machine = CS_NONE};
+    const unsigned needs = cs_component_types[w->design->components[component].type].needs;
+    return ((needs & CS_NEEDS_IIS) != 0 ? beside_manager(&view) : logging(&view)) == NOTHING;
+}
+
+void cs_clients_note_addresses(struct cs_world *w)
+{
+    struct view view = {.w = w, .component = cs_component_of_type(w, CS_C_SERVICE_CHANNEL)};
+    if (view.component != CS_NONE && beside_manager(&view) == WRONG_ADDRESS) {
+        cs_because(&w->kernel, 0);
+        cs_tell(w, (struct cs_record){.kind = CS_KIND_NOTE,
+                                      .subject = w->names.component[view.component],
+                                      .what = CS_NOTE_WRONG_ADDRESS,
+                                      .rule = "X30, X72"});
+    }
+}
+
 static enum lack trusted(struct view *view)
 {
     const struct cs_world *w = view->w;

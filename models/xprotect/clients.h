@@ -15,4 +15,12 @@ const char *cs_client_missing(const struct cs_world *w, int client, const char *
 bool cs_registered_leads_to(const struct cs_world *w, enum cs_component_id type, int from,
                             int machine);
 
+/* Whether the component works where its users look for it: at its registered address, and beside
+ * the working Management Server if IIS hosts it. */
+bool cs_component_serves(const struct cs_world *w, int component);
+
+/* Notes in the trace if the Service Channel's registered address doesn't lead to it. Every other
+ * address has a service of its own that shows this. */
+void cs_clients_note_addresses(struct cs_world *w);
+
 #endif

@@ -15,9 +15,11 @@ struct cs_design_check {
     enum cs_priority priority;
     int impact; /* on availability: 1 (none) to 5 (every service, for long) */
     const char *title, *source, *what_to_do;
-    bool applies;      /* the design has what the check is about */
-    size_t n_findings; /* 0: passed, if it applies */
-    bool is_unchecked; /* it needs something that the design doesn't know */
+    bool applies;         /* the design has what the check is about */
+    size_t n_findings;    /* 0: passed, if it applies */
+    bool is_unchecked;    /* it needs something that the design doesn't know */
+    const char *accepted; /* the design's reason for accepting its findings; NULL: it has none */
+    size_t n_accepted;    /* those findings; they count nowhere else */
 };
 
 /* Something that the design doesn't know, and that checks need. */
@@ -54,6 +56,9 @@ struct cs_design_review {
     size_t n_findings;
     size_t of[CS_PRIORITIES];      /* findings of each priority */
     size_t passed, not_applicable; /* checks */
+    size_t accepted;               /* checks whose findings the design accepts */
+    size_t n_input_warnings;       /* of the file's reader, such as a value without effect */
+    bool is_strict;                /* a warning fails the review, too */
     size_t not_checked;            /* checks that need one of the gaps */
     struct cs_design_gap *gaps;
     size_t n_gaps;
@@ -87,5 +92,12 @@ const char *cs_review_source_text(const struct cs_document *document,
                                   const struct cs_design_review *review, const char *source,
                                   uint64_t *used);
 const struct cs_review_source *cs_review_source_at(size_t place); /* NULL behind the last */
+
+/* Whether the review fails: by an error or, if it is strict, by a warning. */
+static inline bool cs_review_fails(const struct cs_design_review *review)
+{
+    return review->of[CS_PRIORITY_ERROR] > 0 ||
+           (review->is_strict && review->of[CS_PRIORITY_WARNING] + review->n_input_warnings > 0);
+}
 
 #endif

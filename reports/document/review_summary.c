@@ -294,14 +294,14 @@ static void judge(const struct making *making)
                        : warnings > 0 ? CS_REVIEW_WARNINGS
                                       : CS_REVIEW_SOUND;
     summary->tone = errors > 0 ? CS_INK_BAD : warnings > 0 ? CS_INK_DOUBT : CS_INK_GOOD;
-    summary->headline = errors > 0
-                            ? SAID(making, exists ? CS_T_REVIEW_REAL_IS_BAD : CS_T_REVIEW_IS_BAD,
-                                   {"counts", count_text(making, errors, CS_PRIORITY_ERROR)})
-                        : warnings > 0
-                            ? SAID(making,
-                                   exists ? CS_T_REVIEW_REAL_IS_DOUBTFUL : CS_T_REVIEW_IS_DOUBTFUL,
-                                   {"counts", count_text(making, warnings, CS_PRIORITY_WARNING)})
-                            : making->language->texts[CS_T_REVIEW_IS_GOOD];
+    summary->headline =
+        errors > 0 ? SAID(making, exists ? CS_T_REVIEW_REAL_IS_BAD : CS_T_REVIEW_IS_BAD,
+                          {"counts", count_text(making, errors, CS_PRIORITY_ERROR)})
+        : warnings > 0
+            ? SAID(making, exists ? CS_T_REVIEW_REAL_IS_DOUBTFUL : CS_T_REVIEW_IS_DOUBTFUL,
+                   {"counts", count_text(making, warnings, CS_PRIORITY_WARNING)})
+            : making->language->texts[review->accepted > 0 ? CS_T_REVIEW_IS_GOOD_BUT_ACCEPTED
+                                                           : CS_T_REVIEW_IS_GOOD];
     const char *counts = counts_text(making, review->of);
     summary->totals = counts == NULL ? making->language->texts[CS_T_REVIEW_NONE] : counts;
     summary->counts = SAID(making, CS_T_REVIEW_COUNTS, {"counts", summary->totals},
@@ -311,6 +311,14 @@ static void judge(const struct making *making)
         summary->unknown = unknown_text(making);
         summary->counts = cs_arena_printf(making->arena, "%s %s", summary->counts,
                                           summary->unknown);
+    }
+    for (const struct cs_design_check *it = review->checks; it < review->checks + review->n_checks;
+         it++) {
+        if (it->n_accepted > 0) {
+            summary->counts = cs_arena_printf(
+                making->arena, "%s %s", summary->counts,
+                SAID(making, CS_T_REVIEW_ACCEPTED, {"title", it->title}, {"reason", it->accepted}));
+        }
     }
     if (review->n_left_out > 0) {
         summary->counts = cs_arena_printf(

@@ -199,6 +199,9 @@ static void verdicts(struct cs_text *out, const struct cs_judgement *judgement)
         cs_json_begin(out, NULL, "{");
         cs_json_text(out, "id", verdict->id);
         cs_json_text(out, "verdict", cs_verdict_text(verdict->verdict));
+        if (verdict->fail_expected) {
+            cs_json_flag(out, "failExpected", true);
+        }
         cs_json_text(out, "expected", verdict->expected);
         cs_json_text(out, "sentence", verdict->sentence);
         cs_json_integer(out, "seq", (int64_t)verdict->seq);

@@ -93,6 +93,22 @@ static void put_gaps(struct cs_text *out, const struct cs_design_review *review)
     cs_text_puts(out, "]");
 }
 
+static void put_accepted(struct cs_text *out, const struct cs_design_review *review)
+{
+    cs_json_begin(out, "accepted", "[");
+    for (const struct cs_design_check *it = review->checks; it < review->checks + review->n_checks;
+         it++) {
+        if (it->accepted != NULL) {
+            cs_json_begin(out, NULL, "{");
+            cs_json_text(out, "check", it->id);
+            cs_json_text(out, "reason", it->accepted);
+            cs_json_count(out, "findings", it->n_accepted);
+            cs_text_puts(out, "}");
+        }
+    }
+    cs_text_puts(out, "]");
+}
+
 void cs_review_json(struct cs_text *out, const struct cs_design_review *review)
 {
     cs_text_puts(out, "{");
@@ -104,6 +120,7 @@ void cs_review_json(struct cs_text *out, const struct cs_design_review *review)
     cs_json_count(out, "did_not_apply", review->not_applicable);
     put_gaps(out, review);
     put_summary(out, review);
+    put_accepted(out, review);
     cs_json_begin(out, "findings", "[");
     for (size_t i = 0; i < review->n_findings; i++) {
         put_finding(out, &review->findings[i]);
@@ -207,9 +224,14 @@ static void put_case(struct cs_junit *junit, const struct cs_design_review *revi
     if (!check->applies) {
         test.outcome = CS_JUNIT_SKIPPED;
         test.message = check->is_unchecked ? "not checked" : "not applicable";
-    } else if (check->n_findings > 0 && check->priority == CS_PRIORITY_ERROR) {
+    } else if (check->n_accepted > 0 && check->n_findings == 0) {
+        test.outcome = CS_JUNIT_SKIPPED;
+        test.message = check->accepted;
+    } else if (check->n_findings > 0 &&
+               (check->priority == CS_PRIORITY_ERROR ||
+                (review->is_strict && check->priority == CS_PRIORITY_WARNING))) {
         test.outcome = CS_JUNIT_FAILURE;
-        test.type = "error";
+        test.type = cs_priority_name(check->priority);
         test.message = first_found(review, check);
         test.text = findings.bytes;
     } else {

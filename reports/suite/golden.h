@@ -26,6 +26,14 @@ struct cs_golden cs_golden_of(const struct cs_story *story);
 /* The same with the initial state before the first event: how golden files were written before. */
 struct cs_golden cs_golden_with_setup(const struct cs_story *story);
 
+/* The time that the line begins with, and the rest of the line; -1: it has none. */
+cs_time cs_golden_clock(const char *line, const char **rest);
+
+/* What a change of the story means for users, as one or two sentences without the last period:
+ * "Downtime of Log in: 55 s before, 1 h 1 min now". */
+const char *cs_golden_effect(const struct cs_story *story, const struct cs_lines *old,
+                             const struct cs_lines *new);
+
 /* Whether two lines are about the same event, at whatever times; -1: a line has none. */
 bool cs_golden_same_event(const char *old, const char *new, cs_time *before, cs_time *after);
 

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "reports/document/document.h"
+#include "reports/language/folders.h"
 #include "reports/language/screen.h"
 #include "reports/suite/findings.h"
 #include "reports/suite/fold.h"
@@ -229,4 +230,58 @@ void cs_suite_screen(struct cs_paper *paper, struct cs_arena *arena, const struc
     screen.cases = cs_suite_without_seeds(arena, suite, &screen.count);
     find_worst(&screen);
     print_screen(paper, &screen);
+}
+
+void cs_suite_new_screen(struct cs_paper *paper, struct cs_arena *arena,
+                         const struct cs_suite *suite, const char *command)
+{
+    enum { MOST_PROBLEMS = 2 };
+    const struct screen screen = {.arena = arena, .suite = suite};
+    const size_t failed = suite->count - suite->of[CS_OUTCOME_PASSED];
+    cs_paper_text(
+        paper, 0, failed == 0 ? CS_INK_GOOD : CS_INK_BAD,
+        failed == 0
+            ? "PASSED: The design passes all of them."
+            : cs_arena_printf(arena, "FAILED: The design already fails %zu of them.", failed));
+    cs_paper_gap(paper);
+    bool misses_target = false, has_finding = false;
+    for (const struct cs_suite_case *test = suite->cases; test < suite->cases + suite->count;
+         test++) {
+        const char *name = cs_file_name(test->file);
+        const struct cs_cell cells[] = {
+            {cs_outcome_text(test->outcome), 9,
+             test->outcome == CS_OUTCOME_PASSED ? CS_INK_GOOD : CS_INK_BAD},
+            {name, 0, CS_INK_PLAIN}};
+        cs_paper_row(paper, 2, cells, CS_LEN(cells));
+        for (size_t i = 0; i < test->n_problems; i++) {
+            const struct cs_problem *problem = &test->problems[i];
+            misses_target |= problem->id != NULL &&
+                             strncmp(problem->id, "target ", strlen("target ")) == 0;
+            has_finding |= strcmp(problem->kind, "review") == 0;
+            if (i < MOST_PROBLEMS) {
+                cs_paper_text(paper, 4, CS_INK_PLAIN, sentence_of(&screen, problem));
+            }
+        }
+        if (test->n_problems > MOST_PROBLEMS) {
+            cs_paper_text(paper, 4, CS_INK_FAINT,
+                          cs_arena_printf(arena, "and %zu more", test->n_problems - MOST_PROBLEMS));
+        }
+    }
+    cs_paper_gap(paper);
+    if (failed > 0) {
+        cs_paper_text(paper, 0, CS_INK_PLAIN,
+                      "Correct the design, and write the tests again with --force.");
+    }
+    if (has_finding) {
+        cs_paper_text(paper, 0, CS_INK_PLAIN,
+                      "To accept a finding, add it to the design: \"Accepted\": {\"CHK-ID\": \"the "
+                      "reason\"}");
+    }
+    if (misses_target) {
+        cs_paper_text(paper, 0, CS_INK_PLAIN,
+                      "To accept a missed target, add it to \"expect\" of the test: {\"target\": "
+                      "\"SERVICE\", \"is\": \"missed\"}");
+    }
+    cs_paper_text(paper, 0, CS_INK_PLAIN, "Run them in your build:");
+    cs_screen_command(paper, command, "Run clustersim test with the folder and --strict.");
 }

@@ -6,8 +6,7 @@
 
 #include "reports/suite/golden.h"
 
-/* The time that the line begins with, and the rest of the line; -1: it has none. */
-static cs_time clock_of(const char *line, const char **rest)
+cs_time cs_golden_clock(const char *line, const char **rest)
 {
     char *end = NULL;
     long long days = strtoll(line, &end, 10);
@@ -44,8 +43,8 @@ bool cs_golden_same_event(const char *old, const char *new, cs_time *before, cs_
 {
     const char *old_rest = NULL;
     const char *new_rest = NULL;
-    *before = clock_of(old, &old_rest);
-    *after = clock_of(new, &new_rest);
+    *before = cs_golden_clock(old, &old_rest);
+    *after = cs_golden_clock(new, &new_rest);
     size_t length = length_without_time(old_rest);
     return (*before < 0) == (*after < 0) && length == length_without_time(new_rest) &&
            strncmp(old_rest, new_rest, length) == 0;

@@ -21,7 +21,7 @@ const char *cs_outcome_text(enum cs_outcome outcome);
 struct cs_problem {
     const char *kind;          /* "expectation", "rule", "action", "undecided", "nothing-checked",
                                   "golden", "repeat", "limit", "mistake", "file",
-                                  "random", "warning" */
+                                  "random", "warning", "review" */
     const char *id;            /* of the expectation, rule or action; NULL */
     const char *sentence;      /* what was expected, and what happened instead */
     const char *file;          /* the file that it is about; NULL: unknown */
@@ -150,6 +150,11 @@ void cs_suite_notes(const struct cs_suite *suite, bool important, struct cs_text
  * that prints everything. */
 void cs_suite_screen(struct cs_paper *paper, struct cs_arena *arena, const struct cs_suite *suite,
                      const char *details);
+
+/* The result of tests that were just written: each that fails with its first problems, and the
+ * command that runs them all. */
+void cs_suite_new_screen(struct cs_paper *paper, struct cs_arena *arena,
+                         const struct cs_suite *suite, const char *command);
 
 /* The same as JSON, one object and a newline each. `listed`: a test case of --list. */
 void cs_suite_listed_json(struct cs_text *out, const struct cs_suite_case *test);

@@ -66,7 +66,12 @@ const char *cs_record_fault(const struct cs_record *record);
 /* Its `from`, if only its values make the action a repair, as with LosePackets 0. */
 #define CS_NOTE_OF_REPAIR "repair"
 
-/* Whether the record is such a note, and the action is not a repair. */
+/* Notes at the end of a run. A component's registered address doesn't lead to it; the subject would
+ * reach the state `to` at the time `value` if the run went on without any further action. */
+#define CS_NOTE_WRONG_ADDRESS "its registered address does not lead to it"
+#define CS_NOTE_PENDING       "pending when the run ended"
+
+/* Whether the record is a note about an action that was left out, and that is not a repair. */
 bool cs_is_left_out_fault(const struct cs_record *record);
 
 /* `what` of the record that gives a service an empty list of blockers. */

@@ -51,6 +51,14 @@ void cs_candidate_set(struct cs_arena *arena, struct cs_candidate *candidate, co
     (void)vsnprintf(text, sizeof text, path, arguments);
     va_end(arguments);
     size_t count = candidate->changes.count;
+    /* The repetitions of an action are one element of the file. */
+    const bool is_of_action = strncmp(text, "actions[", strlen("actions[")) == 0 &&
+                              strchr(text, '+') == NULL;
+    for (size_t i = 0; is_of_action && i < count; i++) {
+        if (strcmp(candidate->changes.list[i].path, text) == 0) {
+            return;
+        }
+    }
     struct cs_change *list = CS_NEW_ARRAY(arena, struct cs_change, count + 1);
     for (size_t i = 0; i < count; i++) {
         list[i] = candidate->changes.list[i];

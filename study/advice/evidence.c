@@ -99,7 +99,8 @@ void cs_allow_no_effect(const struct cs_evidence *e, enum cs_verb_id verb, struc
     for (int i = 0; c->changes.count > 0 && i < e->scenario->n_actions; i++) {
         const struct cs_action_spec *action = &e->scenario->actions[i];
         if (action->verb == verb && !action->may_have_no_effect && !action->of_hazard) {
-            cs_candidate_set(e->arena, c, "true", "actions[%d].mayHaveNoEffect", i);
+            cs_candidate_set(e->arena, c, "true", "actions[%d].mayHaveNoEffect",
+                             i - action->repetitions);
         }
     }
 }
@@ -131,14 +132,4 @@ int cs_component_domain(const struct cs_design *design, int component)
 {
     int computer = design->components[component].computer;
     return computer == CS_NONE ? CS_NONE : cs_machine_domain(design, design->n_nodes + computer);
-}
-
-int cs_first_component(const struct cs_design *design, enum cs_component_id type)
-{
-    for (int i = 0; i < design->n_components; i++) {
-        if (design->components[i].type == type) {
-            return i;
-        }
-    }
-    return CS_NONE;
 }

@@ -164,9 +164,6 @@ bool cs_may_happen(const struct cs_evidence *e, enum cs_verb_id verb);
 /* The fault domain of a component's computer; CS_NONE. */
 int cs_component_domain(const struct cs_design *design, int component);
 
-/* The first component of the type; CS_NONE. */
-int cs_first_component(const struct cs_design *design, enum cs_component_id type);
-
 /* Whether a machine, network, switch or fault domain has the name. */
 bool cs_name_is_used(const struct cs_design *design, const char *name);
 

@@ -113,8 +113,9 @@ static bool fail_array_instead(const struct cs_evidence *e, const char *array,
         const struct cs_action_spec *action = &e->scenario->actions[i];
         bool is_fault = action->verb == CS_V_FAIL_STORAGE;
         if ((is_fault || action->verb == CS_V_REPAIR_STORAGE) && !action->of_hazard) {
-            cs_candidate_do(e->arena, c, i, is_fault ? CS_V_FAIL_ARRAY : CS_V_REPAIR_ARRAY);
-            cs_candidate_set(e->arena, c, array, "actions[%d].array", i);
+            cs_candidate_do(e->arena, c, i - action->repetitions,
+                            is_fault ? CS_V_FAIL_ARRAY : CS_V_REPAIR_ARRAY);
+            cs_candidate_set(e->arena, c, array, "actions[%d].array", i - action->repetitions);
         }
         fails = fails || is_fault || action->verb == CS_V_FAIL_CONTROLLER ||
                 action->verb == CS_V_FAIL_DOMAIN;
@@ -186,9 +187,9 @@ static bool fail_switch_instead(const struct cs_evidence *e, int network, const 
         const struct cs_action_spec *action = &e->scenario->actions[i];
         bool changes = action->network == network && teamed_verb(action) != action->verb;
         if (changes && !action->of_hazard) {
-            cs_candidate_do(e->arena, c, i, teamed_verb(action));
-            cs_candidate_set(e->arena, c, "null", "actions[%d].network", i);
-            cs_candidate_set(e->arena, c, first, "actions[%d].switch", i);
+            cs_candidate_do(e->arena, c, i - action->repetitions, teamed_verb(action));
+            cs_candidate_set(e->arena, c, "null", "actions[%d].network", i - action->repetitions);
+            cs_candidate_set(e->arena, c, first, "actions[%d].switch", i - action->repetitions);
         }
         fails = fails || changes || action->verb == CS_V_FAIL_SWITCH ||
                 action->verb == CS_V_FAIL_DOMAIN;
@@ -320,7 +321,8 @@ static void add_route(const struct cs_evidence *e, int one, int other, struct cs
         bool is_fault = action->verb == CS_V_CUT_LINK;
         if ((is_fault || action->verb == CS_V_MEND_LINK) && !action->of_hazard &&
             joins(action, one, other)) {
-            cs_candidate_do(e->arena, c, i, is_fault ? CS_V_CUT_ROUTE : CS_V_MEND_ROUTE);
+            cs_candidate_do(e->arena, c, i - action->repetitions,
+                            is_fault ? CS_V_CUT_ROUTE : CS_V_MEND_ROUTE);
         }
     }
 }

@@ -193,7 +193,7 @@ static void exchange(const struct cs_evidence *e, int one, int other, struct cs_
         const struct cs_action_spec *action = &scenario->actions[i];
         if (is_work(action) && (action->node == one || action->node == other)) {
             cs_candidate_set(e->arena, c, nodes[action->node == one ? other : one].name,
-                             "actions[%d].node", i);
+                             "actions[%d].node", i - action->repetitions);
         }
     }
 }

@@ -25,8 +25,9 @@ static bool fail_share_instead(const struct cs_evidence *e, struct cs_candidate 
         if (action->of_hazard || (!fails && !repairs)) {
             return false;
         }
-        cs_candidate_do(e->arena, c, i, fails ? CS_V_FAIL_WITNESS : CS_V_REPAIR_WITNESS);
-        cs_candidate_set(e->arena, c, "null", "actions[%d].disk", i);
+        cs_candidate_do(e->arena, c, i - action->repetitions,
+                        fails ? CS_V_FAIL_WITNESS : CS_V_REPAIR_WITNESS);
+        cs_candidate_set(e->arena, c, "null", "actions[%d].disk", i - action->repetitions);
     }
     return true;
 }

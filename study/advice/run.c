@@ -83,7 +83,8 @@ static bool is_target(const struct cs_expect_verdict *verdict)
 static bool is_limit(const struct cs_expect_verdict *verdict)
 {
     return is_target(verdict) ||
-           (verdict->expect != NULL && strcmp(verdict->expect->what, "outage-at-most") == 0);
+           (verdict->expect != NULL && (strcmp(verdict->expect->what, "outage-at-most") == 0 ||
+                                        strcmp(verdict->expect->what, "loss-at-most") == 0));
 }
 
 /* The operator's procedure is the only way out of its outage, even if it loses data. */

@@ -73,7 +73,7 @@ static bool moves_the_goal(const struct cs_design *design, const struct cs_desig
         }
     }
     return cs_same_name(first, "Targets") || cs_same_name(first, "Costs") ||
-           cs_same_name(first, "Assessment") ||
+           cs_same_name(first, "Assessment") || cs_same_name(first, "Accepted") ||
            cs_override_is_scenarios(&(struct cs_override){.path = change.path});
 }
 

@@ -2,14 +2,14 @@
 
 #include <string.h>
 
+#include "models/pending.h"
 #include "models/run.h"
 
-/* How far to look ahead, besides the delays that the design names: a failover period and some
- * retries. The limit on events keeps a run with constant packet loss fast. */
-#define LOOK_AHEAD (8 * CS_HOUR)
+/* The longest limit of a target that a run waits for. */
+#define LONGEST_LIMIT (8 * CS_HOUR)
 /* A consequence is watched for at least so long. */
 #define WATCHED (10 * CS_MINUTE)
-enum { MOST_EVENTS = 50000 };
+enum { MOST_EVENTS = 50000 }; /* so that constant packet loss stays fast */
 
 /* Something that can be lost: a service that people use or, in a design without any, a resource or
  * database. Of a component only `waiting` is of interest. */
@@ -102,14 +102,14 @@ static cs_time delay(const struct cs_design *design, enum cs_prop_id property)
     return design->xprotect.present ? design->xprotect.props[property].value : 0;
 }
 
-/* The longest limit for outages after failures, of those within the look-ahead. */
+/* The longest limit for outages after failures, up to LONGEST_LIMIT. */
 static cs_time longest_limit(const struct cs_design *design)
 {
     cs_time longest = 0;
     for (int i = 0; i < design->n_targets; i++) {
         for (enum cs_failure_type type = 0; type < CS_AFTER_MAINTENANCE; type++) {
             const cs_time limit = cs_outage_limit(&design->targets[i], type);
-            longest = limit > longest && limit <= LOOK_AHEAD ? limit : longest;
+            longest = limit > longest && limit <= LONGEST_LIMIT ? limit : longest;
         }
     }
     return longest;
@@ -121,8 +121,7 @@ cs_time cs_what_if_until(struct cs_arena *arena, const struct cs_scenario *scena
     const cs_time recycle = delay(design, CS_P_APP_POOL_RECYCLE);
     struct probe probe = {.arena = arena, .design = design, .usual_end = scenario->until};
     const struct cs_run_options options = {.seed = scenario->seed,
-                                           .until = last + LOOK_AHEAD + recycle +
-                                                    delay(design, CS_P_TOKEN_LIFETIME),
+                                           .until = last + cs_look_ahead(design),
                                            .outages_only = true,
                                            .sink = see,
                                            .sink_argument = &probe,

@@ -41,8 +41,8 @@ static const char *title_of(struct cs_arena *arena, struct member member)
 
 static bool is_left_out(struct member parent, const char *key)
 {
-    static const char *const roots[] = {"$schema",    "Title", "Targets", "Costs",
-                                        "Assessment", "Nodes", "Failures"};
+    static const char *const roots[] = {"$schema",    "Title",    "Targets", "Costs",
+                                        "Assessment", "Accepted", "Nodes",   "Failures"};
     bool is = strcmp(key, "Description") == 0;
     for (size_t i = 0; parent.key == NULL && i < CS_LEN(roots); i++) {
         is = is || strcmp(key, roots[i]) == 0;

@@ -60,7 +60,8 @@ Test(database_targets, a_new_scenario_expects_the_database_apart_from_its_group)
 {
     expect_is(
         SLOW
-        "@ init scenario s.json --design d.json >o; @ run s.json --runs 1 >o; echo $?; "
+        "@ init scenario s.json --design o.json >o; cp d.json o.json; @ run s.json --runs 1 >o; "
+        "echo $?; "
         "jq '.expect |= map(select(.group))' s.json >g.json; @ run g.json --runs 1 >o; echo $?",
         0, "1\n0\n");
 }

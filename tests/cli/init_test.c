@@ -131,7 +131,7 @@ Test(init, the_template_guide_behaves_as_the_design_of_the_guide)
         "@ init design g.json --template guide --nodes Cluster1,Cluster2 && "
         "@ check g.json --json | jq -e '.errors == 0 and .warnings == 0' && "
         "jq -e '[.Storage.Disks[].Name] == [\"Witness\", \"Data\"]' g.json && "
-        "r() { @ init scenario --design $1 | @ run - --runs 1 --json --set \"$2\" | "
+        "r() { @ init scenario --design $1 | @ run - --runs 1 --seed 1 --json --set \"$2\" | "
         "jq -c '[.services[] | select(.type == \"client\")] | sort_by(.id)'; } && "
         "{ r g.json Cluster.Name=C; r " CS_SOURCE_DIR "/scenarios/designs/xprotect.json "
         "'Groups[SQL Server (SQLCLUSTER)].Priority=3000'; } >r && "
@@ -280,7 +280,7 @@ Test(init, what_does_not_fit_together_is_refused_with_the_remedy)
         {"--nodes S --witness disk", "a single server has no witness"},
         {"--nodes S --sql cluster", "runs SQL Server itself"},
         {"--nodes S --sites 2", "choose two nodes, or --rooms 2"},
-        {"--nodes S --fault disk", "the design has a single server"},
+        {"--nodes S --fault storage", "requires shared storage"},
         {"--sites 3", "found \"3\", expected a number from 1 to 2"},
         {"--windows '2008 R2' --nodes $(seq -s , -f N%g 17)", "at most 16 nodes"},
         {"--nodes $(seq -s , -f N%g 65)", "at most 64 nodes"},
@@ -341,7 +341,7 @@ Test(init, takes_the_names_of_the_catalogue)
 {
     expect_status("@ init scenario --template xprotect --fault sitepower >s.json && "
                   "jq -e '.title == \"Site power failure\" and .actions[1].id == \"fault2\" and "
-                  ".actions[-1].do == \"PowerOn\" and .actions[-1].at == \"30m\"' s.json && "
+                  "any(.actions[]; .do == \"PowerOn\" and .at == \"40m\")' s.json && "
                   "@ run s.json --runs 1 --quiet",
                   0);
     expect_status("@ init scenario --design " CS_SOURCE_DIR "/scenarios/designs/xprotect.json "
@@ -390,7 +390,9 @@ Test(init, a_scenario_for_a_design_that_exists_refers_to_it)
     expect_status("@ init scenario --design a/x.json --nodes A,B", 2);
     expect_status("@ init design --design a/x.json", 2);
     expect_status("@ init scenario --design missing.json", 3);
-    expect_status("@ init scenario /tmp/s.json --design a/x.json", 2);
+    expect_status("@ init scenario \"$PWD/b/far.json\" --design a/x.json && cd / && "
+                  "@ run \"$OLDPWD/b/far.json\" --quiet",
+                  0);
 }
 
 Test(init, clients_of_xprotect_are_seen)
@@ -646,12 +648,10 @@ Test(init, at_a_terminal_flags_or_a_file_ask_nothing)
     }
 }
 
-Test(init, a_target_takes_the_place_of_the_expectation_about_the_same_service)
+Test(init, a_scenario_keeps_its_own_limit_beside_a_looser_target)
 {
-    struct outcome *outcome = shell(
-        "@ init design d.json --template xprotect >/dev/null; "
-        "for t in 'Log in=2m' 'API=2m'; do @ init scenario --design d.json --target \"$t\" | "
-        "grep -c '\"client\": \"Log in\", \"outage\"'; done");
-    cr_expect_str_eq(outcome->out, "0\n1\n", "%s %s", outcome->out, outcome->err);
-    free(outcome);
+    expect_is("@ init design d.json --template xprotect >/dev/null; "
+              "@ init scenario --design d.json --target 'Log in=1h' | jq -c '[.targets, "
+              "(.expect[] | select(.client == \"Log in\") | .outage.atMost | test(\"^[1-5]m\"))]'",
+              0, "[{\"Log in\":{\"LongestOutage\":\"1h\"}},true]\n");
 }

@@ -35,7 +35,8 @@ Test(pair_design, init_refuses_what_only_a_cluster_has)
         {INIT "--witness disk", "no witness", NULL},
         {INIT "--sql availability-group", "--sql outside", NULL},
         {INIT "--mirror", "--hypervisor-ha", "witness"},
-        {"@ init scenario --template failover-pair --fault disk", "has a failover pair", NULL},
+        {"@ init scenario --template failover-pair --fault storage", "requires shared storage",
+         NULL},
     };
     EXPECT(rows, 2);
 }

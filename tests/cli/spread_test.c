@@ -150,7 +150,7 @@ Test(spread, a_range_without_a_width_is_one_value)
                                     "@ run - --details --set 'Groups[SQL Server].Resources[SQL "
                                     "Server].OnlineTime=45s' >out; "
                                     "grep -A4 'Total outage in 100' out | "
-                                    "grep -c '1 h 1 min' && ! grep -E '([0-9]+ .+) – \\1' out");
+                                    "grep -c ' 3[0-9] min' && ! grep -E '([0-9]+ .+) – \\1' out");
     cr_expect_eq(outcome->status, 0, "%s%s", outcome->out, outcome->err);
     free(outcome);
 }

@@ -118,7 +118,7 @@ const PROBABILITY = { secondTarget: 0.5, dataLoss: 0.4, flaw: 0.6, riskyPart: 0.
 const MOST_PURCHASES = 4;
 
 /** @param {Random} random */
-function chooseOptions(random) {
+export function chooseOptions(random) {
     const options = { ...random.inTurn(SHAPES) };
     for (const [name, values, probability, fits] of FEATURES) {
         if (fits(options) && random.share(`has ${name}`) < probability) {

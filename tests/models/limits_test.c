@@ -155,7 +155,8 @@ static const struct {
     {"1h", "'group':'App','is':'Online','within':'10s','after':'loss'", CS_VERDICT_FAIL},
     {"1h", "'node':'N1','is':'Up','within':'10s','after':'loss'", CS_VERDICT_FAIL},
     {"1h", "'group':'App','is':'Online','within':'2m','after':'loss'", CS_VERDICT_PASS},
-    {"310s", "'group':'App','is':'Online','within':'5s','after':'loss'", CS_VERDICT_UNDECIDED},
+    {"310s", "'group':'App','is':'Online','within':'5s','after':'loss'", CS_VERDICT_FAIL},
+    {"310s", "'group':'App','is':'Online','within':'2m','after':'loss'", CS_VERDICT_UNDECIDED},
     /* What changes nothing isn't blamed for what comes later. */
     {"1h", "'group':'App','is':'Online','within':'10s','after':'pause'", CS_VERDICT_PASS},
     {"1h", "'group':'App','is':'Online','on':'N1','within':'10s'", CS_VERDICT_PASS},

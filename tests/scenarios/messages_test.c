@@ -174,12 +174,12 @@ static const struct mistake in_designs[] = {
      "d.json:3:12: $.Nodes[0].name: \"name\" is not a member of a node. Did you mean \"Name\"?\n"},
     {"a member that begins with slashes", "\"Title\": \"T\"", "\"//\": \"T\"", NULL, NULL,
      "d.json:1:2: $[\"//\"]: \"//\" is not a member of a design. Members: $schema, Title, Cluster, "
-     "Nodes, Networks, Storage, Quorum, Groups, \xe2\x80\xa6 and 21 more.\n"},
+     "Nodes, Networks, Storage, Quorum, Groups, \xe2\x80\xa6 and 22 more.\n"},
     {"a member with control characters", "\"Title\": \"T\"", "\"Ti\\u001b[31mtle\": \"T\"", NULL,
      NULL,
      "d.json:1:2: $[\"Ti\\u001b[31mtle\"]: \"Ti\\u001b[31mtle\" is not a member of a design. "
      "Members: $schema, Title, Cluster, Nodes, Networks, Storage, Quorum, Groups, \xe2\x80\xa6 and "
-     "21 more.\n"},
+     "22 more.\n"},
     {"a description that is no text", "\"Title\": \"T\"", "\"Description\": 1", NULL, NULL,
      "d.json:1:17: $.Description: Found 1, expected text in quotes.\n"},
     {"an empty name", "\"Name\": \"N2\"", "\"Name\": \"\"", NULL, NULL,
@@ -459,7 +459,7 @@ static const struct mistake in_scenarios[] = {
     {"an option of another verb", "\"do\": \"PowerLoss\", ",
      "\"do\": \"PowerLoss\", \"drain\": true, ", NULL, NULL,
      "s.json:3:49: $.actions[0].drain: \"drain\" is not a member of PowerLoss. Members: "
-     "node, computer, id, do, at, after, when, delay, mayHaveNoEffect.\n"},
+     "node, computer, id, do, at, after, when, delay, \xe2\x80\xa6 and 3 more.\n"},
     {"an action without a time", "\"at\": \"1h\", ", "", NULL, NULL,
      "s.json:5:2: $.actions[2]: The action has no time. Use one of \"at\", \"after\" or "
      "\"when\".\n"},
@@ -500,12 +500,14 @@ static const struct mistake in_scenarios[] = {
     {"an expectation without a subject", "\"group\": \"G\", \"is\"", "\"is\"", NULL, NULL,
      "s.json:7:2: $.expect[0]: The expectation has no subject. Use one of cluster, node, "
      "group, resource, network, interface, vote, rule, event, host, service, drain, status, "
-     "database, computer, copy, client, account, certificate, external, monitoring.\n"},
+     "database, computer, copy, client, account, certificate, external, monitoring, "
+     "component, target.\n"},
     {"an expectation with two subjects", "\"group\": \"G\", \"is\"",
      "\"group\": \"G\", \"node\": \"N1\", \"is\"", NULL, NULL,
      "s.json:7:2: $.expect[0]: The expectation has more than one subject. Use one of cluster, "
      "node, group, resource, network, interface, vote, rule, event, host, service, drain, "
-     "status, database, computer, copy, client, account, certificate, external, monitoring.\n"},
+     "status, database, computer, copy, client, account, certificate, external, monitoring, "
+     "component, target.\n"},
     {"a for beside within", "\"within\": \"90s\"", "\"within\": \"90s\", \"for\": \"1m\"", NULL,
      NULL,
      "s.json:7:62: $.expect[0].for: \"for\" is only allowed with \"always\" or \"never\". "
@@ -534,7 +536,7 @@ static const struct mistake in_scenarios[] = {
     {"an outage of a node", "{\"event\": 1135, \"node\": \"N2\", \"exactly\": 1}",
      "{\"node\": \"N1\", \"outage\": {\"atMost\": \"1m\"}}", NULL, NULL,
      "s.json:8:17: $.expect[1].outage: \"outage\" is only allowed with \"group\", \"resource\", "
-     "\"database\" or \"client\".\n"},
+     "\"database\", \"component\" or \"client\".\n"},
     {"no until", ", \"until\": \"2h\"", "", NULL, NULL,
      "s.json:1:1: \"until\" is missing. Add the length of the run, such as \"2h\".\n"},
     {"an until of nothing", "\"2h\"", "\"0s\"", NULL, NULL,
@@ -597,7 +599,7 @@ static const struct {
     {"an unknown root", "Clustr.SameSubnetDelay=1000",
      "--set 1:1:1: \"Clustr\" is not a member of a design or scenario. Did you mean \"Cluster\"? "
      "Members: Cluster, Nodes, Networks, Storage, Quorum, Groups, Title, until, \xe2\x80\xa6 and "
-     "28 more.\n"},
+     "29 more.\n"},
     {"an unknown element", "Groups[g2].Priority=1000",
      "--set 1:1:8: The list has no element \"g2\". Elements: G, H.\n"},
     {"an unknown property", "Cluster.SameSubnetDelai=1000",
@@ -649,8 +651,8 @@ Test(messages, a_mistake_in_a_design_is_told_with_its_place_and_what_was_expecte
     for (size_t i = 0; i < CS_LEN(in_designs); i++) {
         struct cs_arena *arena = cs_arena_new((size_t)1 << 26);
         const char *text = mistaken(arena, cs_design_text, &in_designs[i]);
-        cr_expect_str_eq(cs_design_messages(arena, text, NULL, 0), in_designs[i].message, "%s",
-                         in_designs[i].name);
+        const char *got = cs_design_messages(arena, text, NULL, 0);
+        cr_expect_str_eq(got, in_designs[i].message, "%s: %s", in_designs[i].name, got);
         cs_arena_free(arena);
     }
 }
@@ -660,8 +662,8 @@ Test(messages, a_mistake_in_a_scenario_is_told_with_its_place_and_what_was_expec
     for (size_t i = 0; i < CS_LEN(in_scenarios); i++) {
         struct cs_arena *arena = cs_arena_new((size_t)1 << 26);
         const char *text = mistaken(arena, cs_scenario_text(arena), &in_scenarios[i]);
-        cr_expect_str_eq(cs_scenario_messages(arena, text, NULL, 0), in_scenarios[i].message, "%s",
-                         in_scenarios[i].name);
+        const char *got = cs_scenario_messages(arena, text, NULL, 0);
+        cr_expect_str_eq(got, in_scenarios[i].message, "%s: %s", in_scenarios[i].name, got);
         cs_arena_free(arena);
     }
 }

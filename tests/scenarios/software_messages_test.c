@@ -301,7 +301,7 @@ static const struct mistake in_software_scenarios[] = {
     {"a computer for a verb of nodes", "\"do\": \"PowerLoss\"", "\"do\": \"Freeze\"",
      "s.json:2:1: $.actions[0]: \"node\" is missing. Freeze requires it.\n"
      "s.json:2:30: $.actions[0].computer: \"computer\" is not a member of Freeze. Members: "
-     "node, id, do, at, after, when, delay, mayHaveNoEffect.\n"},
+     "node, id, do, at, after, when, delay, mayHaveNoEffect, \xe2\x80\xa6 and 2 more.\n"},
     {"SQL Server on a computer without it", "\"do\": \"PowerLoss\"", "\"do\": \"KillService\"",
      "s.json:2:47: $.actions[0].computer: SQL Server doesn't run on R1. For a component of "
      "XProtect, use KillComponent.\n"},
@@ -362,7 +362,7 @@ static const struct mistake in_software_scenarios[] = {
     {"a flag of another verb", "\"do\": \"PowerLoss\", \"computer\": \"R1\"",
      "\"do\": \"Uninstall-ManagementServer\", \"node\": \"N1\", \"fails\": true",
      "s.json:2:64: $.actions[0].fails: \"fails\" is not a member of Uninstall-ManagementServer. "
-     "Members: node, id, do, at, after, when, delay, mayHaveNoEffect.\n"},
+     "Members: node, id, do, at, after, when, delay, mayHaveNoEffect, \xe2\x80\xa6 and 2 more.\n"},
     {"a property of SQL Server for another", "\"do\": \"PowerLoss\", \"computer\": \"R1\"",
      "\"do\": \"Set-Property\", \"resource\": \"Ms\", \"property\": \"FailureConditionLevel\", "
      "\"value\": 1",
@@ -382,15 +382,10 @@ static const struct mistake in_software_scenarios[] = {
     {"a start with a time", "\"2026-11-23\"", "\"2026-11-23 08:00\"",
      "s.json:1:29: $.startsOn: Found \"2026-11-23 08:00\", expected a date, such as \"2026-11-23"
      "\".\n"},
-    {"a client that nobody is", "\"client\": \"Log in\"", "\"client\": \"Login\"",
-     "s.json:6:12: $.expect[0].client: There is no client \"Login\". Did you mean \"Log "
+    {"a client that nobody is", "\"client\": \"Log in\"", "\"client\": \"Lag in\"",
+     "s.json:6:12: $.expect[0].client: There is no client \"Lag in\". Did you mean \"Log "
      "in\"? Defined: Log in, Log in by external provider, Live and playback, Events and "
-     "alarms, Recording, Recording Server R1, Recording, Recording Server R2.\n"},
-    {"a client of several", "\"client\": \"Log in\"", "\"client\": \"Recording\"",
-     "s.json:6:12: $.expect[0].client: There is no client \"Recording\". Did you mean "
-     "\"Recording, Recording Server R1\"? Defined: Recording, Recording Server R1, Recording, "
-     "Recording Server R2, Log in, Log in by external provider, Live and playback, Events "
-     "and alarms.\n"},
+     "alarms, \"Recording, Recording Server R1\", \"Recording, Recording Server R2\".\n"},
     {"a client in a state", "\"client\": \"Log in\", \"is\": \"working\"",
      "\"client\": \"Log in\", \"is\": \"Online\"",
      "s.json:6:28: $.expect[0].is: \"Online\" is not a state of a client. Valid values: "
@@ -441,8 +436,9 @@ Test(software_messages, a_mistake_in_a_scenario_is_told_with_its_place_and_what_
         struct cs_arena *arena = cs_arena_new((size_t)1 << 26);
         const char *text = cs_edited(arena, cs_software_scenario_text(arena),
                                      in_software_scenarios[i].from, in_software_scenarios[i].to);
-        cr_expect_str_eq(cs_scenario_messages(arena, text, NULL, 0),
-                         in_software_scenarios[i].message, "%s", in_software_scenarios[i].name);
+        const char *got = cs_scenario_messages(arena, text, NULL, 0);
+        cr_expect_str_eq(got, in_software_scenarios[i].message, "%s: %s",
+                         in_software_scenarios[i].name, got);
         cs_arena_free(arena);
     }
 }

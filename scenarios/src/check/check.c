@@ -57,6 +57,15 @@ const char *cs_severity_name(enum cs_severity severity)
     return names[severity];
 }
 
+enum cs_check_id cs_check_named(const char *id)
+{
+    int check = 0;
+    while (check < CS_CHECKS && !cs_same_name(cs_checks[check].id, id)) {
+        check++;
+    }
+    return (enum cs_check_id)check;
+}
+
 /* ---- Findings ---- */
 
 /* The loader and a check may see the same mistake. */
@@ -176,6 +185,11 @@ void cs_find(struct cs_checking *c, enum cs_check_id check, const cJSON *item, c
              ...)
 {
     if (is_left_out(c, check) || needs_unknown(c, check)) {
+        return;
+    }
+    if (c->review->accepted[check] != NULL) {
+        c->review->applied[check] = true;
+        c->review->n_accepted[check]++;
         return;
     }
     char text[1024]; /* a longer sentence is cut, between two characters */
@@ -369,6 +383,19 @@ static const cJSON **resource_items(const struct cs_checking *c)
     return items;
 }
 
+/* What the loader objects to is found before, so it can't be accepted. */
+static void read_accepted(struct cs_review *review, const cJSON *root)
+{
+    const cJSON *object = cs_json_member(root, "Accepted");
+    for (const cJSON *it = cJSON_IsObject(object) ? object->child : NULL; it != NULL;
+         it = it->next) {
+        const enum cs_check_id check = cs_check_named(it->string);
+        if (check != CS_CHECKS && cJSON_IsString(it)) {
+            review->accepted[check] = cs_arena_strdup(review->arena, it->valuestring);
+        }
+    }
+}
+
 void cs_review_design(struct cs_review *review, const struct cs_json *json, const cJSON *root,
                       const struct cs_design *design, const char *today)
 {
@@ -386,6 +413,7 @@ void cs_review_design(struct cs_review *review, const struct cs_json *json, cons
     review->file = design->file;
     review->title = design->title;
     review->imported = design->imported;
+    read_accepted(review, root);
     c.nodes = elements(c.arena, root, "Nodes", design->n_nodes);
     c.networks = elements(c.arena, root, "Networks", design->n_networks);
     c.disks = elements(c.arena, c.storage, "Disks", design->n_disks);

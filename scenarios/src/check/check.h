@@ -24,6 +24,9 @@ struct cs_check {
 };
 extern const struct cs_check cs_checks[CS_CHECKS];
 
+/* The check with this id; CS_CHECKS: there is none. */
+enum cs_check_id cs_check_named(const char *id);
+
 /* A word of "Unknown". */
 struct cs_unknown {
     const char *word;       /* "SqlPort" */
@@ -61,7 +64,11 @@ struct cs_review {
     size_t of[CS_SEVERITIES];
     bool applied[CS_CHECKS];                   /* the design has what the check is about */
     const struct cs_unknown *needs[CS_CHECKS]; /* why it wasn't checked; else NULL */
-    const char *imported;                      /* the design's */
+    /* By check: the reason for which the design accepts its findings, which are then left out;
+     * NULL: it doesn't. And how many they are. */
+    const char *accepted[CS_CHECKS];
+    size_t n_accepted[CS_CHECKS];
+    const char *imported; /* the design's */
     struct cs_assumed_number *assumed;
     size_t n_assumed;
     const char *unsaid; /* the finding of CHK-ASSUMED-UNSAID without the names of members; NULL */

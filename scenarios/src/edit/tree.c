@@ -62,6 +62,11 @@ static const cJSON *parse_form(struct cs_edit *edit, const char *form, bool lack
     return value;
 }
 
+static const char *key_of(const cJSON *form, va_list *arguments)
+{
+    return strcmp(form->string, "$") == 0 ? va_arg(*arguments, const char *) : form->string;
+}
+
 /* NULL: it is left out. */
 static cJSON *fill(struct cs_edit *edit, const cJSON *form, va_list *arguments)
 {
@@ -79,9 +84,10 @@ static cJSON *fill(struct cs_edit *edit, const cJSON *form, va_list *arguments)
     }
     cJSON *value = (cJSON_IsArray(form) ? cs_json_list : cs_json_object)(edit->json, place);
     for (const cJSON *it = form->child; it != NULL; it = it->next) {
+        const char *key = cJSON_IsObject(form) ? key_of(it, arguments) : NULL;
         cJSON *child = fill(edit, it, arguments);
-        if (cJSON_IsObject(form)) {
-            put(edit, value, it->string, child);
+        if (key != NULL) {
+            put(edit, value, key, child);
         } else if (child != NULL) {
             cs_json_append(edit->json, value, child);
         }
@@ -95,8 +101,9 @@ cJSON *cs_edit_set(struct cs_edit *edit, cJSON *object, const char *form, ...)
     va_list arguments;
     va_start(arguments, form);
     for (const cJSON *it = parse_form(edit, form, true)->child; it != NULL; it = it->next) {
+        const char *key = key_of(it, &arguments);
         cJSON *value = fill(edit, it, &arguments);
-        put(edit, object, it->string, value);
+        put(edit, object, key, value);
         last = value == NULL ? last : value;
     }
     va_end(arguments);

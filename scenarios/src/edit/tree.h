@@ -41,7 +41,7 @@ struct cs_changes cs_edit_changes(const struct cs_edit *edit);
 
 /* ---- Values ----
  * A form is JSON in which ' stands for ", $ for the next argument, a text, and # for an int. With
- * NULL or CS_NONE, the member or element is left out. */
+ * NULL or CS_NONE, the member or element is left out. One key of an object may be $, too. */
 
 /* Sets the members of the form, which has no braces; those that are left out are removed. Returns
  * the value of the last one that is set. */

@@ -9,10 +9,12 @@
 #include "scenarios/src/reader/settings.h"
 #include "scenarios/src/reader/windows_names.h"
 
+enum { TIMES_MAX = 1000 };
+
 /* Members that are not the verb's: of an action, and of a step of a failure process. */
-enum { OWN_MAX = 7 };
+enum { OWN_MAX = 9 };
 static const char *const own_of_action[OWN_MAX + 1] = {
-    "id", "do", "at", "after", "when", "delay", "mayHaveNoEffect"};
+    "id", "do", "at", "after", "when", "delay", "mayHaveNoEffect", "times", "every"};
 static const char *const own_of_strike[OWN_MAX + 1] = {"do", "delay", "chance"};
 static const char *const own_of_repair[OWN_MAX + 1] = {"do", "delay"};
 
@@ -583,18 +585,43 @@ static void read_objects(struct cs_scenario_reader *s, const cJSON *item,
     }
 }
 
-/* Reads {"group": "X", "is": "Online", "on": "Node"}. */
-static void read_observed(struct cs_scenario_reader *s, const cJSON *when,
-                          struct cs_action_spec *action)
+/* Reads the subject of a condition, which is in this member. */
+static void read_watched(struct cs_scenario_reader *s, const cJSON *member, enum cs_part_id kind,
+                         struct cs_action_spec *action)
 {
-    static const char *const allowed[] = {"node",     "group", "resource", "network",
-                                          "database", "is",    "on"};
-    static const enum cs_part_id kinds[] = {CS_PT_NODE, CS_PT_GROUP, CS_PT_RESOURCE, CS_PT_NETWORK,
-                                            CS_PT_DATABASE};
+    const struct cs_name_index *names = kind == CS_PT_CLIENT
+                                            ? &s->clients
+                                            : &s->names.of[cs_part_kinds[kind].named_after];
+    action->observed_kind = kind;
+    if (!cs_read_reference(s->reader, member, names, &action->observed)) {
+        action->observed = CS_NONE;
+    } else if (kind == CS_PT_CLIENT) {
+        action->observed_client = cs_subject_of(s->reader->arena, kind,
+                                                names->names[action->observed]);
+    } else if (kind == CS_PT_PAIR_NODE) {
+        (void)cs_check_pair_node(s, member, action->observed);
+    }
+}
+
+/* Reads {"finished": "ID"}, or {"group": "X", "is": "Online", "on": "Node"}. */
+static void read_condition(struct cs_scenario_reader *s, const cJSON *when,
+                           struct cs_action_spec *action)
+{
+    static const char *const allowed[] = {"node",     "group",  "resource",  "network",
+                                          "database", "client", "component", "computer",
+                                          "pairNode", "is",     "on",        "finished"};
+    static const enum cs_part_id kinds[] = {CS_PT_NODE,      CS_PT_GROUP,    CS_PT_RESOURCE,
+                                            CS_PT_NETWORK,   CS_PT_DATABASE, CS_PT_CLIENT,
+                                            CS_PT_COMPONENT, CS_PT_COMPUTER, CS_PT_PAIR_NODE};
     if (!cs_is_object(s->reader, when, "a condition")) {
         return;
     }
     cs_check_members(s->reader, when, "\"when\"", allowed, CS_LEN(allowed));
+    if (cs_json_member(when, "finished") != NULL && cJSON_GetArraySize(when) == 1) {
+        action->when = CS_WHEN_FINISHED;
+        action->after = read_one(s, when, "finished", &s->actions);
+        return;
+    }
     size_t kind = CS_LEN(kinds);
     size_t given = 0;
     for (size_t i = 0; i < CS_LEN(kinds); i++) {
@@ -604,14 +631,14 @@ static void read_observed(struct cs_scenario_reader *s, const cJSON *when,
         }
     }
     const cJSON *is = cs_json_member(when, "is");
-    if (given != 1 || is == NULL) {
+    if (given != 1 || is == NULL || cs_json_member(when, "finished") != NULL) {
         cs_error(s->reader, when,
-                 "A condition needs one subject and its state: one of \"node\", \"group\", "
-                 "\"resource\", \"network\" or \"database\", and \"is\".");
+                 "A condition needs one subject and its state, or only \"finished\" with the id of "
+                 "an action. The state is in \"is\". Subjects: %s.",
+                 cs_diag_list(s->reader->arena, allowed, CS_LEN(kinds)));
         return;
     }
-    action->observed_kind = kinds[kind];
-    action->observed = read_one(s, when, allowed[kind], &s->names.of[kinds[kind]]);
+    read_watched(s, cs_json_member(when, allowed[kind]), kinds[kind], action);
     if (!cs_read_state(s->reader, is, kinds[kind], false, &action->observed_state)) {
         action->observed_state = "";
     }
@@ -664,37 +691,73 @@ static void read_time(struct cs_scenario_reader *s, const cJSON *item,
         action->after = CS_NONE;
     }
     if (when != NULL) {
-        read_observed(s, when, action);
+        read_condition(s, when, action);
     }
 }
 
+/* How often the action is done: "times", or 1. */
+static int times_of(const cJSON *item)
+{
+    const cJSON *times = cJSON_IsObject(item) ? cs_json_member(item, "times") : NULL;
+    const bool is_valid = cJSON_IsNumber(times) && times->valuedouble >= 1 &&
+                          times->valuedouble <= TIMES_MAX;
+    return is_valid ? (int)times->valuedouble : 1;
+}
+
+/* An action with "times" is so many actions: "crash", "crash-2", "crash-3". */
 static int index_actions(struct cs_scenario_reader *s, const cJSON *list)
 {
     struct cs_arena *arena = s->reader->arena;
-    int count = 0;
+    int64_t all = 0;
     for (const cJSON *item = list->child; item != NULL; item = item->next) {
-        count++;
+        all += times_of(item);
     }
-    if (count > CS_ACTIONS_MAX) {
-        cs_error(s->reader, list, "The scenario has %d actions. The maximum is %d.", count,
-                 CS_ACTIONS_MAX);
-        count = CS_ACTIONS_MAX;
+    if (all > CS_ACTIONS_MAX) {
+        cs_error(s->reader, list, "The scenario has %lld actions. The maximum is %d.",
+                 (long long)all, CS_ACTIONS_MAX);
     }
+    const int count = all > CS_ACTIONS_MAX ? CS_ACTIONS_MAX : (int)all;
     s->action_items = CS_NEW_ARRAY(arena, const cJSON *, (size_t)count + 1);
     const char **ids = CS_NEW_ARRAY(arena, const char *, (size_t)count + 1);
     const cJSON *item = list->child;
-    for (int i = 0; i < count; i++, item = item->next) {
-        s->action_items[i] = item;
-        ids[i] = cs_arena_printf(arena, "a%d", i + 1);
+    for (int i = 0, place = 1; i < count; place++, item = item->next) {
+        const char *name = cs_arena_printf(arena, "a%d", place);
         const cJSON *id = cs_json_member(item, "id");
         if (cs_is_object(s->reader, item, "an action") && id != NULL &&
-            !cs_read_name(s->reader, id, &ids[i])) {
-            ids[i] = NULL;
+            !cs_read_name(s->reader, id, &name)) {
+            name = NULL;
+        }
+        for (int k = 1, times = times_of(item); k <= times && i < count; k++, i++) {
+            s->action_items[i] = item;
+            ids[i] = k == 1 || name == NULL ? name : cs_arena_printf(arena, "%s-%d", name, k);
         }
     }
     cs_name_index_init(&s->actions, arena, "action", ids, count);
     cs_name_index_unique(s->reader, &s->actions, s->action_items);
     return count;
+}
+
+/* Checks "times" and "every", and returns the time from one repetition to the next. */
+static cs_time read_repetition(struct cs_scenario_reader *s, const cJSON *item,
+                               const struct cs_action_spec *action)
+{
+    const cJSON *times = cs_json_member(item, "times"), *every = cs_json_member(item, "every");
+    int64_t count = 1;
+    cs_time interval = 0;
+    if (times != NULL && every == NULL) {
+        cs_missing(s->reader, item, "every", "the time between the repetitions, such as \"10m\"");
+    } else if (times == NULL && every != NULL) {
+        cs_missing(s->reader, item, "times", "how often the action is done");
+    } else if (times != NULL && cs_read_integer(s->reader, times, 1, TIMES_MAX, NULL, &count) &&
+               cs_read_duration(s->reader, every, 1, CS_TIME_MAX, &interval) &&
+               count - 1 > (s->scenario->until - action->delay) / interval) {
+        char end[32];
+        cs_error(s->reader, times,
+                 "The run ends after %s, before the last repetition. Increase \"until\", or "
+                 "repeat the action less often.",
+                 cs_duration_text(s->scenario->until, end, sizeof end));
+    }
+    return interval;
 }
 
 /* Each action waits for one other at most, so a circle is found by walking on until one is met
@@ -707,10 +770,11 @@ static void check_circles(struct cs_scenario_reader *s, const struct cs_action_s
         int at = start;
         while (at != CS_NONE && seen[at] == 0) {
             seen[at] = start + 1;
-            at = actions[at].when == CS_WHEN_AFTER ? actions[at].after : CS_NONE;
+            at = actions[at].after;
         }
         if (at != CS_NONE && seen[at] == start + 1) {
-            cs_error(s->reader, cs_json_member(s->action_items[at], "after"),
+            const bool is_after = cs_json_member(s->action_items[at], "after") != NULL;
+            cs_error(s->reader, cs_json_member(s->action_items[at], is_after ? "after" : "when"),
                      "The actions wait for each other. Give one of them a time (\"at\").");
         }
     }
@@ -727,15 +791,27 @@ void cs_scenario_read_actions(struct cs_scenario_reader *s, const cJSON *root)
     int count = index_actions(s, list);
     struct cs_action_spec *actions = CS_NEW_ARRAY(s->reader->arena, struct cs_action_spec,
                                                   (size_t)count + 1);
+    cs_time interval = 0;
     for (int i = 0; i < count; i++) {
         struct cs_action_spec *action = &actions[i];
+        if (i > 0 && s->action_items[i] == s->action_items[i - 1]) {
+            *action = actions[i - 1];
+            action->id = s->actions.names[i];
+            action->repetitions++;
+            action->when = CS_WHEN_AFTER;
+            action->after = i - 1;
+            action->delay = interval;
+            continue;
+        }
         *action = cs_no_action();
+        action->repetitions = i == 0 ? 0 : actions[i - 1].repetitions;
         action->id = s->actions.names[i];
         action->line = cs_scenario_line(s, s->action_items[i]);
         if (!cJSON_IsObject(s->action_items[i])) {
             continue;
         }
         read_time(s, s->action_items[i], action);
+        interval = read_repetition(s, s->action_items[i], action);
         if (read_verb(s, s->action_items[i], own_of_action, action)) {
             read_objects(s, s->action_items[i], action);
         }

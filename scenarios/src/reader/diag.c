@@ -164,7 +164,10 @@ const char *cs_diag_list(struct cs_arena *arena, const char *const *names, size_
             break;
         }
         cs_text_puts(&list, i > 0 ? ", " : "");
+        const char *quote = strchr(names[i], ',') != NULL ? "\"" : "";
+        cs_text_puts(&list, quote);
         cs_text_shown(&list, names[i], strlen(names[i]), CS_FOUND_SHOWN);
+        cs_text_puts(&list, quote);
     }
     const char *copy = cs_arena_text(arena, list.bytes == NULL ? "" : list.bytes, list.length);
     cs_text_free(&list);

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/design/protection.h"
 #include "models/events.h"
 #include "models/placeholder.h"
 #include "models/sql/hosting.h"
@@ -9,18 +10,19 @@
 
 /* The members of an expectation, besides the kinds of part that have states. */
 static const char *const own_members[] = {
-    "rule",   "event", "is",      "on",    "within", "at",       "always",
-    "never",  "atEnd", "for",     "after", "outage", "exactly",  "atLeast",
-    "atMost", "about", "verdict", "id",    "cites",  "property", "value"};
+    "rule",    "event", "is",    "on",       "within",  "at",      "always",   "never",
+    "atEnd",   "for",   "after", "outage",   "exactly", "atLeast", "atMost",   "about",
+    "verdict", "id",    "cites", "property", "value",   "target",  "dataLoss", "failovers"};
 
-/* The kinds of subject: those of part, and two without states. */
-enum { SUBJECT_RULE = CS_PART_KINDS, SUBJECT_EVENT, SUBJECT_KINDS };
+/* The kinds of subject: those of part, and three without states. */
+enum { SUBJECT_RULE = CS_PART_KINDS, SUBJECT_EVENT, SUBJECT_TARGET, SUBJECT_KINDS };
 
 /* NULL: no expectation is about this kind of part. */
 static const char *subject_key(int kind)
 {
     return kind == SUBJECT_RULE                    ? "rule"
            : kind == SUBJECT_EVENT                 ? "event"
+           : kind == SUBJECT_TARGET                ? "target"
            : cs_part_kinds[kind].states[0] != NULL ? cs_part_kinds[kind].name
                                                    : NULL;
 }
@@ -231,9 +233,10 @@ static const char *read_subject(struct cs_scenario_reader *s, const cJSON *item,
 static void refuse_others(struct cs_scenario_reader *s, const cJSON *item, const char *what,
                           const char *const *known, size_t count)
 {
-    static const char *const optional[] = {
-        "is",      "on",      "within", "at",    "always",  "never", "atEnd",    "for",  "outage",
-        "exactly", "atLeast", "atMost", "about", "verdict", "after", "property", "value"};
+    static const char *const optional[] = {"is",       "on",     "within",   "at",       "always",
+                                           "never",    "atEnd",  "for",      "outage",   "exactly",
+                                           "atLeast",  "atMost", "about",    "verdict",  "after",
+                                           "property", "value",  "dataLoss", "failovers"};
     for (size_t i = 0; i < CS_LEN(optional); i++) {
         const cJSON *member = cs_json_member(item, optional[i]);
         bool is_known = false;
@@ -327,6 +330,20 @@ static void warn_of_subject(struct cs_reader *reader, const cJSON *about, const 
                 : cs_arena_printf(reader->arena, "Use \"%s\" in \"about\".", event->about));
 }
 
+/* Reads the member "exactly", "atLeast" or "atMost". */
+static bool read_count(struct cs_reader *reader, const cJSON *count,
+                       struct cs_expectation *expectation)
+{
+    expectation->has_value = cs_read_integer(reader, count, 0, 1000000, NULL, &expectation->value);
+    if (expectation->has_value && expectation->value == 0 &&
+        strcmp(count->string, "atLeast") == 0) {
+        cs_warn(reader, count,
+                "This expectation cannot fail: every count is at least 0. Use \"atLeast\": 1, "
+                "or \"exactly\": 0.");
+    }
+    return expectation->has_value;
+}
+
 static void read_event(struct cs_scenario_reader *s, const cJSON *item,
                        struct cs_expectation *expectation)
 {
@@ -345,15 +362,8 @@ static void read_event(struct cs_scenario_reader *s, const cJSON *item,
         expectation->value = 1;
         expectation->has_value = true;
         expectation->form = "event-at-least";
-    } else if (count != NULL &&
-               cs_read_integer(s->reader, count, 0, 1000000, NULL, &expectation->value)) {
-        expectation->has_value = true;
+    } else if (count != NULL && read_count(s->reader, count, expectation)) {
         expectation->form = forms[which];
-        if (expectation->value == 0 && strcmp(counts[which], "atLeast") == 0) {
-            cs_warn(s->reader, count,
-                    "This expectation cannot fail: every count is at least 0. Use \"atLeast\": 1, "
-                    "or \"exactly\": 0.");
-        }
     }
     read_event_time(s->reader, item, expectation);
     const cJSON *node = cs_json_member(item, "node");
@@ -393,36 +403,88 @@ static void read_verdict(struct cs_scenario_reader *s, const cJSON *item,
     }
 }
 
+/* Reads {"atMost": …} or {"atLeast": …}; `forms` has the form for each. `what` is "downtime". */
+static void read_bound(struct cs_reader *reader, const cJSON *object, const char *what,
+                       const char *const forms[2], struct cs_expectation *expectation)
+{
+    static const char *const bounds[] = {"atMost", "atLeast"};
+    cs_check_members(reader, object, cs_arena_printf(reader->arena, "\"%s\"", object->string),
+                     bounds, CS_LEN(bounds));
+    size_t which = 0;
+    const cJSON *bound = cs_one_of(reader, object, bounds, CS_LEN(bounds), true, &which);
+    if (bound != NULL && cs_read_duration(reader, bound, 0, CS_TIME_MAX, &expectation->value)) {
+        expectation->has_value = true;
+        expectation->form = forms[which];
+        if (expectation->value == 0 && strcmp(bounds[which], "atLeast") == 0) {
+            cs_warn(reader, bound,
+                    "This expectation cannot fail: every %s is at least 0 s. Use a longer "
+                    "time, or \"atMost\".",
+                    what);
+        }
+    }
+}
+
 static void read_outage(struct cs_scenario_reader *s, const cJSON *item, int kind,
                         struct cs_expectation *expectation)
 {
-    static const char *const known[] = {"group",    "resource", "client",
+    static const char *const known[] = {"group",    "resource", "client", "component",
                                         "database", "outage",   "after"};
-    static const char *const bounds[] = {"atMost", "atLeast"};
     static const char *const forms[] = {"outage-at-most", "outage-at-least"};
     const cJSON *outage = cs_json_member(item, "outage");
     refuse_others(s, item, "an outage", known, CS_LEN(known));
     if (kind != CS_PT_GROUP && kind != CS_PT_RESOURCE && kind != CS_PT_CLIENT &&
-        kind != CS_PT_DATABASE) {
+        kind != CS_PT_DATABASE && kind != CS_PT_COMPONENT) {
+        cs_error_at_key(s->reader, outage,
+                        "\"outage\" is only allowed with \"group\", \"resource\", \"database\", "
+                        "\"component\" or \"client\".");
+    } else if (cs_is_object(s->reader, outage, "an outage")) {
+        read_bound(s->reader, outage, "downtime", forms, expectation);
+    }
+}
+
+static void read_data_loss(struct cs_scenario_reader *s, const cJSON *item, int kind,
+                           struct cs_expectation *expectation)
+{
+    static const char *const known[] = {"database", "client", "dataLoss"};
+    static const char *const forms[] = {"loss-at-most", "loss-at-least"};
+    const cJSON *loss = cs_json_member(item, "dataLoss");
+    refuse_others(s, item, "data loss", known, CS_LEN(known));
+    if (expectation->subject == NULL) {
+        return;
+    }
+    if (kind != CS_PT_DATABASE &&
+        (kind != CS_PT_CLIENT || cs_recorder_of_service(s->design, expectation->subject) == NULL)) {
         cs_error_at_key(
-            s->reader, outage,
-            "\"outage\" is only allowed with \"group\", \"resource\", \"database\" or \"client\".");
+            s->reader, loss,
+            "\"dataLoss\" is only allowed with \"database\", or with the client \"Recording\".");
+    } else if (cs_is_object(s->reader, loss, "a limit for data loss")) {
+        expectation->object = kind == CS_PT_DATABASE ? expectation->subject : NULL;
+        expectation->to = kind == CS_PT_DATABASE ? NULL : "footage";
+        read_bound(s->reader, loss, "loss", forms, expectation);
+    }
+}
+
+static void read_failovers(struct cs_scenario_reader *s, const cJSON *item, int kind,
+                           struct cs_expectation *expectation)
+{
+    static const char *const known[] = {"group", "failovers", "after"};
+    static const char *const counts[] = {"exactly", "atLeast", "atMost"};
+    static const char *const forms[] = {"failovers-exactly", "failovers-at-least",
+                                        "failovers-at-most"};
+    const cJSON *failovers = cs_json_member(item, "failovers");
+    refuse_others(s, item, "failovers", known, CS_LEN(known));
+    if (kind != CS_PT_GROUP) {
+        cs_error_at_key(s->reader, failovers, "\"failovers\" is only allowed with \"group\".");
         return;
     }
-    if (!cs_is_object(s->reader, outage, "an outage")) {
+    if (!cs_is_object(s->reader, failovers, "a number of failovers, such as {\"exactly\": 2}")) {
         return;
     }
-    cs_check_members(s->reader, outage, "an outage", bounds, CS_LEN(bounds));
+    cs_check_members(s->reader, failovers, "\"failovers\"", counts, CS_LEN(counts));
     size_t which = 0;
-    const cJSON *bound = cs_one_of(s->reader, outage, bounds, CS_LEN(bounds), true, &which);
-    if (bound != NULL && cs_read_duration(s->reader, bound, 0, CS_TIME_MAX, &expectation->value)) {
-        expectation->has_value = true;
+    const cJSON *count = cs_one_of(s->reader, failovers, counts, CS_LEN(counts), true, &which);
+    if (count != NULL && read_count(s->reader, count, expectation)) {
         expectation->form = forms[which];
-        if (expectation->value == 0 && strcmp(bounds[which], "atLeast") == 0) {
-            cs_warn(s->reader, bound,
-                    "This expectation cannot fail: every downtime is at least 0 s. Use a longer "
-                    "time, or \"atMost\".");
-        }
     }
 }
 
@@ -508,7 +570,7 @@ static int subject_kind(struct cs_scenario_reader *s, const cJSON *item, bool kn
                  "The expectation has %s. Use one of cluster, node, group, resource, network, "
                  "interface, vote, rule, event, "
                  "host, service, drain, status, database, computer, copy, client, account, "
-                 "certificate, external, monitoring.",
+                 "certificate, external, monitoring, component, target.",
                  given == 0 ? "no subject" : "more than one subject");
         return SUBJECT_KINDS;
     }
@@ -529,7 +591,7 @@ static bool check_members(struct cs_scenario_reader *s, const cJSON *item)
 }
 
 static void read_expectation(struct cs_scenario_reader *s, const cJSON *item,
-                             struct cs_expectation *expectation)
+                             struct cs_expectation *expectation, struct cs_several *several)
 {
     bool known = check_members(s, item);
     cs_read_text_member(s->reader, item, "cites", &expectation->cites);
@@ -547,7 +609,18 @@ static void read_expectation(struct cs_scenario_reader *s, const cJSON *item,
         read_event(s, item, expectation);
         return;
     }
-    expectation->subject = read_subject(s, cs_json_member(item, subject_key(kind)), kind);
+    if (kind == SUBJECT_TARGET) {
+        static const char *const members[] = {"target", "is"};
+        refuse_others(s, item, "a target", members, CS_LEN(members));
+        cs_read_missed_target(s, item, expectation);
+        return;
+    }
+    const cJSON *subject = cs_json_member(item, subject_key(kind));
+    if (kind != SUBJECT_RULE && cs_json_member(item, "property") == NULL) {
+        *several = cs_several_subjects(s, subject, (enum cs_part_id)kind);
+    }
+    expectation->subject = several->count > 0 ? several->subjects[0]
+                                              : read_subject(s, subject, kind);
     if (kind == SUBJECT_RULE) {
         read_verdict(s, item, expectation);
     } else if (cs_json_member(item, "property") != NULL) {
@@ -556,6 +629,10 @@ static void read_expectation(struct cs_scenario_reader *s, const cJSON *item,
         cs_read_expected_property(s, item, (enum cs_part_id)kind, expectation);
     } else if (cs_json_member(item, "outage") != NULL) {
         read_outage(s, item, kind, expectation);
+    } else if (cs_json_member(item, "dataLoss") != NULL) {
+        read_data_loss(s, item, kind, expectation);
+    } else if (cs_json_member(item, "failovers") != NULL) {
+        read_failovers(s, item, kind, expectation);
     } else {
         read_state_form(s, item, kind, expectation);
     }
@@ -592,6 +669,7 @@ void cs_scenario_read_expectations(struct cs_scenario_reader *s, const cJSON *ro
                                                        (size_t)count + 1);
     const cJSON **items = CS_NEW_ARRAY(arena, const cJSON *, (size_t)count + 1);
     const char **ids = CS_NEW_ARRAY(arena, const char *, (size_t)count + 1);
+    struct cs_several *several = CS_NEW_ARRAY(arena, struct cs_several, (size_t)count);
     const cJSON *item = list->child;
     for (int i = 0; i < count; i++, item = item->next) {
         items[i] = item;
@@ -603,7 +681,7 @@ void cs_scenario_read_expectations(struct cs_scenario_reader *s, const cJSON *ro
         if (id != NULL && !cs_read_name(s->reader, id, &ids[i])) {
             ids[i] = NULL;
         }
-        read_expectation(s, item, &expectations[i]);
+        read_expectation(s, item, &expectations[i], &several[i]);
         warn_of_placeholder(s, item, &expectations[i]);
         expectations[i].id = ids[i];
         expectations[i].line = cs_scenario_line(s, item);
@@ -613,4 +691,5 @@ void cs_scenario_read_expectations(struct cs_scenario_reader *s, const cJSON *ro
     cs_name_index_unique(s->reader, &names, items);
     s->scenario->expectations = expectations;
     s->scenario->n_expectations = count;
+    cs_expand_expectations(s, list, several);
 }

@@ -158,7 +158,8 @@ bool cs_override_has_root(struct cs_reader *reader, const struct cs_override *ov
         "ForcingDelay", "TakeoverFailure", "UpdateTime",
         "Targets",      "targets",         "Costs",
         "FaultDomains", "Hypervisor",      "Monitoring",
-        "Assessment",   "NotSimulated",    "ManagementServerFailover"};
+        "Assessment",   "NotSimulated",    "ManagementServerFailover",
+        "Accepted"};
     const char *name = cs_arena_text(reader->arena, override->path, strcspn(override->path, ".["));
     for (size_t i = 0; i < CS_LEN(roots); i++) {
         if (strcmp(name, roots[i]) == 0) {
@@ -388,7 +389,8 @@ static bool is_optional(const cJSON *root, const cJSON *object, const char *memb
 {
     if (object == root) {
         return strcmp(member, "Hypervisor") == 0 || strcmp(member, "Monitoring") == 0 ||
-               strcmp(member, "Assessment") == 0 || strcmp(member, "Cluster") == 0;
+               strcmp(member, "Assessment") == 0 || strcmp(member, "Accepted") == 0 ||
+               strcmp(member, "Cluster") == 0;
     }
     return object == cs_json_member(root, "Storage") && strcmp(member, "Mirror") == 0;
 }

@@ -35,6 +35,7 @@ static enum cs_file_kind meant_kind(const cJSON *root)
         {"startsAt", CS_FILE_SCENARIO, 0, true},
         {"startsOn", CS_FILE_SCENARIO, 0, true},
         {"scenarios", CS_FILE_SUITE, cJSON_Array, false},
+        {"review", CS_FILE_SUITE, cJSON_String, false},
         {"seeds", CS_FILE_SUITE, 0, true},
         {"matrix", CS_FILE_SUITE, cJSON_Object, true},
     };

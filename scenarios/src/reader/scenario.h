@@ -38,6 +38,25 @@ int cs_scenario_read_steps(struct cs_scenario_reader *s, const cJSON *list, bool
                            struct cs_action_spec *steps);
 void cs_scenario_read_expectations(struct cs_scenario_reader *s, const cJSON *root);
 
+/* The subjects that one name stands for, such as "client/Recording, Recording Server REC1". */
+struct cs_several {
+    const char **subjects; /* the reader's arena's */
+    int count;
+};
+
+/* None if the item is a plain reference, which the caller then reads. */
+struct cs_several cs_several_subjects(struct cs_scenario_reader *s, const cJSON *item,
+                                      enum cs_part_id kind);
+
+/* Repeats each expectation of the scenario for its further subjects, as "e3-2", "e3-3". `several`
+ * has an element for each, and `list` is where they stand. */
+void cs_expand_expectations(struct cs_scenario_reader *s, const cJSON *list,
+                            const struct cs_several *several);
+
+/* Reads {"target": NAME, "is": "missed"}. */
+void cs_read_missed_target(struct cs_scenario_reader *s, const cJSON *item,
+                           struct cs_expectation *expectation);
+
 /* Reads "property" and "value" of an expectation whose subject, of this kind, has been read. */
 void cs_read_expected_property(struct cs_scenario_reader *s, const cJSON *item,
                                enum cs_part_id kind, struct cs_expectation *expectation);

@@ -178,8 +178,8 @@ static void read_paths(struct cs_reader *reader, const cJSON *root, struct cs_su
 
 static const struct cs_suite_file *read_suite(struct cs_reader *reader, const cJSON *root)
 {
-    static const char *const members[] = {"$schema", "title", "description", "scenarios",
-                                          "tags",    "seeds", "set",         "matrix"};
+    static const char *const members[] = {"$schema", "title", "description", "scenarios", "tags",
+                                          "seeds",   "set",   "matrix",      "review"};
     struct cs_suite_file *suite = CS_NEW(reader->arena, struct cs_suite_file);
     const char *ignored = NULL;
     if (!cs_is_object(reader, root, "a suite")) {
@@ -189,7 +189,10 @@ static const struct cs_suite_file *read_suite(struct cs_reader *reader, const cJ
     cs_read_text_member(reader, root, "$schema", &ignored);
     cs_read_text_member(reader, root, "title", &suite->title);
     cs_read_text_member(reader, root, "description", &ignored);
-    read_paths(reader, root, suite);
+    cs_read_text_member(reader, root, "review", &suite->review);
+    if (cs_json_member(root, "review") == NULL || cs_json_member(root, "scenarios") != NULL) {
+        read_paths(reader, root, suite);
+    }
     if (cs_json_member(root, "tags") != NULL) {
         read_tags(reader, cs_json_member(root, "tags"), suite);
     }

@@ -25,6 +25,7 @@ struct cs_suite_path {
 
 struct cs_suite_file {
     const char *title; /* NULL: it has none */
+    const char *review; /* the design whose review is a test case, from the suite's folder; NULL */
     const struct cs_suite_path *paths;
     size_t n_paths;
     const char *const *tags; /* that every case of the suite has besides its scenario's */

@@ -167,3 +167,36 @@ void cs_scenario_expect_targets(struct cs_scenario_reader *s)
     scenario->expectations = adding.list;
     scenario->n_expectations = adding.count;
 }
+
+void cs_read_missed_target(struct cs_scenario_reader *s, const cJSON *item,
+                           struct cs_expectation *expectation)
+{
+    static const char *const states[] = {"missed"};
+    const struct cs_design *design = s->design;
+    const cJSON *name = cs_json_member(item, "target"), *is = cs_json_member(item, "is");
+    const char **names = CS_NEW_ARRAY(s->reader->arena, const char *, (size_t)design->n_targets);
+    size_t choice = 0;
+    if (is == NULL) {
+        cs_missing(s->reader, item, "is", "\"missed\"");
+    } else if (cs_read_choice(s->reader, is, "the verdict on a target", states, 1, &choice)) {
+        expectation->form = "missed";
+    }
+    for (int i = 0; i < design->n_targets; i++) {
+        const char *subject = design->targets[i].subject;
+        names[i] = strchr(subject, '/') + 1;
+        if (cs_means_service(s->reader, design, cs_text_at(name), names[i])) {
+            /* Several are one family: "client/Recording". */
+            expectation->subject = expectation->subject == NULL
+                                       ? subject
+                                       : cs_arena_text(s->reader->arena, subject,
+                                                       strcspn(subject, ","));
+        }
+    }
+    if (expectation->subject == NULL && design->n_targets == 0) {
+        cs_error(s->reader, name, "The design has no targets. Remove this expectation.");
+    } else if (expectation->subject == NULL) {
+        cs_error(s->reader, name, "There is no target for %s. Defined: %s.",
+                 cs_found_text(s->reader, name),
+                 cs_diag_list(s->reader->arena, names, (size_t)design->n_targets));
+    }
+}

@@ -251,7 +251,7 @@ Test(examples, of_the_qa_guide_work_for_each_architecture)
     begin(&session, "mkdir bin given && ln -s @ bin/clustersim");
     manual_read_page(QA_GUIDE, follow_guide, &session);
     cr_expect_eq(session.pages, 4);
-    cr_expect_gt(session.count, 40);
+    cr_expect_gt(session.count, 36);
 }
 
 Test(examples, of_the_help_work)

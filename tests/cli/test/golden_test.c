@@ -28,7 +28,7 @@ Test(golden, that_differs_fails_and_says_where)
 {
     static const char *const texts[] = {
         "failed     all/good\n",
-        " of the golden file differs (1 line removed, 1 added): expected\n",
+        "The downtime is unchanged. Line 44 of the golden file differs (1 line removed,",
         "[all/golden/good.story:",
         "\n    -00:10:28.478487 reserve disk/Other: ",
         "\n    +00:10:28.478487 reserve disk/Quorum: ",
@@ -57,7 +57,7 @@ Test(golden, that_differs_fails_and_says_where)
 
 Test(golden, notices_a_line_more_or_less)
 {
-    expect_has(MADE "sed -i '$d' all/golden/good.story; @ test all", 1,
+    expect_has(MADE "sed -i '$d' all/golden/good.story; @ test all --width 200", 1,
                "(0 lines removed, 1 added)");
     expect_has(MADE "@ test all --update >o; echo x >>all/golden/good.story; @ test all", 1,
                "got (end of file)");
@@ -65,7 +65,7 @@ Test(golden, notices_a_line_more_or_less)
                "expected (end of file)");
     /* The last digit of a time, all times, and a reason. */
     expect_has(MADE "sed -i 's/^00:10:21.478487 state node/00:10:21.478488 state node/' "
-                    "all/golden/good.story; @ test all",
+                    "all/golden/good.story; @ test all --width 200",
                1, "Same events, less than 1 ms earlier from 00:10:21.");
     expect_has(MADE LATER "@ test all --details", 1, "Same events, 1 min later from 00:10:00.");
     expect_has(MADE "sed -i 's/(PowerLoss)/(Crash)/' all/golden/good.story; @ test all", 1,
@@ -98,8 +98,8 @@ Test(golden, with_the_initial_state_is_accepted_until_it_is_updated)
            "@ test all --update; cp $f new; sed -n 2p new",
            0, "\n00:10:00.000000 action action/lossN2 [node/N2]: (PowerLoss)\n");
     EXPECT(OLD "@ test all --require-golden", 0, "PASSED");
-    EXPECT("sed -i 's/N2: Unknown -> Up/N2: Unknown -> Down/' $f; @ test all --details", 1,
-           "Line 10 of the golden file differs (1 line removed, 1 added)");
+    EXPECT("sed -i 's/N2: Unknown -> Up/N2: Unknown -> Down/' $f; @ test all --details --width 200",
+           1, "Line 10 of the golden file differs (1 line removed, 1 added)");
     EXPECT(OLD "@ test all --update", 0, "updated    all/golden/");
     EXPECT("cmp new $f && echo same", 0, "same\n");
 }
@@ -110,7 +110,8 @@ Test(golden, is_never_written_of_a_run_that_does_not_hold)
     expect_is("[ $(ls all/golden | wc -l) = 1 ] && echo one", 0, "one\n");
     expect_has(
         "cp all/golden/good.story all/golden/failing.story; " LATER
-        "sed -i 's/\"10m\"/\"11m\"/' all/failing.json; @ test all/failing.json --update --details",
+        "sed -i 's/\"10m\"/\"11m\"/' all/failing.json; @ test all/failing.json --update --details "
+        "--width 200",
         1, "Same events, 1 min later from 00:10:00 [");
     expect_lacks("@ test all/failing.json --width 500", 1, "test case", "run --update");
     expect_is("grep -c '^00:10:00.000000 fault' all/golden/failing.story", 0, "1\n");

@@ -190,7 +190,7 @@ Test(suite_files, json_of_others_is_counted_and_named_on_request)
     expect_has("@ test all --verbose", 0, "\nignored: all/4.json\n");
     expect_has("rm all/[0-9].json; @ init scenario all/s.json && @ init design all/d.json && "
                "@ schema suite >all/suite.schema.json; @ test all --details --width 200",
-               0, "3 other JSON files ignored; 1 design ignored\n");
+               0, "all/s; 1 design ignored\n"); /* schemas are expected there */
 }
 
 Test(suite_files, an_action_that_is_none_is_told_where_all_are)

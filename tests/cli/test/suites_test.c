@@ -166,6 +166,6 @@ Test(suites, have_a_schema)
 {
     expect_is(
         "@ schema suite | jq -e '.properties | keys == [\"$schema\",\"description\",\"matrix\","
-        "\"scenarios\",\"seeds\",\"set\",\"tags\",\"title\"]'",
+        "\"review\",\"scenarios\",\"seeds\",\"set\",\"tags\",\"title\"]'",
         0, "true\n");
 }

@@ -390,35 +390,21 @@ static bool has_written_placeholder(const struct cs_design *design)
 
 static void check_members(struct cs_reader *reader, const cJSON *root)
 {
-    static const char *const allowed[] = {"$schema",
-                                          "Title",
-                                          "Cluster",
-                                          "Nodes",
-                                          "Networks",
-                                          "Storage",
-                                          "Quorum",
-                                          "Groups",
-                                          "Computers",
-                                          "SqlServer",
-                                          "XProtect",
-                                          "ServiceAccounts",
-                                          "ClusterServices",
-                                          "Failures",
-                                          "RepairCrews",
-                                          "OperatorReaction",
-                                          "ForcingDelay",
-                                          "TakeoverFailure",
-                                          "UpdateTime",
-                                          "Targets",
-                                          "Costs",
-                                          "FaultDomains",
-                                          "Hypervisor",
-                                          "Monitoring",
-                                          "Imported",
-                                          "Unknown",
-                                          "NotSimulated",
-                                          "Assessment",
-                                          "ManagementServerFailover"};
+    static const char *const allowed[] = {"$schema",         "Title",
+                                          "Cluster",         "Nodes",
+                                          "Networks",        "Storage",
+                                          "Quorum",          "Groups",
+                                          "Computers",       "SqlServer",
+                                          "XProtect",        "ServiceAccounts",
+                                          "ClusterServices", "Failures",
+                                          "RepairCrews",     "OperatorReaction",
+                                          "ForcingDelay",    "TakeoverFailure",
+                                          "UpdateTime",      "Targets",
+                                          "Costs",           "FaultDomains",
+                                          "Hypervisor",      "Monitoring",
+                                          "Imported",        "Unknown",
+                                          "NotSimulated",    "Assessment",
+                                          "Accepted",        "ManagementServerFailover"};
     reader->has_unknown = !cs_check_members(reader, root, "a design", allowed, CS_LEN(allowed));
     cs_check_texts(reader, root, allowed, 1);
 }
@@ -460,6 +446,7 @@ struct cs_design *cs_design_from_json(struct cs_reader *reader, const cJSON *roo
     read_origin(&d, root);
     read_not_simulated(&d, root);
     check_documentation(&d, root);
+    cs_design_check_accepted(reader, root);
     cs_design_check(&d, root);
     if (reader->diags->count != before) {
         cs_design_read_failures(reader, root, NULL);

@@ -137,6 +137,14 @@ void cs_design_read_wishes(struct cs_reader *reader, const cJSON *root, struct c
 void cs_client_names_init(struct cs_name_index *names, struct cs_arena *arena,
                           const struct cs_design *design);
 
+/* Whether `key` names this service, role or database as a target may: in any letter case, as
+ * results show it ("Recording on REC1"), or with all of its kind ("Recording"). */
+bool cs_means_service(struct cs_reader *reader, const struct cs_design *design, const char *key,
+                      const char *name);
+
+/* Checks "Accepted"; the review applies it. */
+void cs_design_check_accepted(struct cs_reader *reader, const cJSON *root);
+
 /* What must hold between the parts. */
 void cs_design_check(struct cs_design_reader *d, const cJSON *root);
 

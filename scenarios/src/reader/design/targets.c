@@ -116,6 +116,12 @@ static bool is_meant(struct reading *reading, const char *key, const char *name)
     return is_named(reading, key, name) || is_same_folded(reading, key, name, strcspn(name, ","));
 }
 
+bool cs_means_service(struct cs_reader *reader, const struct cs_design *design, const char *key,
+                      const char *name)
+{
+    return is_meant(&(struct reading){.reader = reader, .design = design}, key, name);
+}
+
 /* Returns whether that discards another value. */
 static bool replace(cs_time *own, cs_time target)
 {

@@ -1,0 +1,323 @@
+/* Completes a drafted test: what all tests expect, and time limits from simulating the design. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "scenarios/src/reader/load.h"
+#include "scenarios/src/reader/save.h"
+#include "sim/base/json_writer.h"
+#include "study/repeat.h"
+#include "study/suite/draft.h"
+
+/* A promise that the design doesn't keep in any run gets this limit, and so fails. */
+#define USUAL_LIMIT (10 * CS_MINUTE)
+/* Observation time after the last action. */
+#define AFTERWARDS (30 * CS_MINUTE)
+
+/* ---- What every test expects ---- */
+
+static int count_roles(const struct cs_design *design)
+{
+    int count = 0;
+    for (int g = 0; g < design->n_groups; g++) {
+        count += cs_is_tested_role(&design->groups[g]);
+    }
+    return count;
+}
+
+static bool has_user_database(const struct cs_design *design)
+{
+    for (int i = 0; i < design->sql.n_databases; i++) {
+        if (!design->sql.databases[i].is_system && !design->sql.databases[i].is_tempdb) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static cJSON *expect_outage(struct cs_test_draft *draft, const char *kind, const char *name)
+{
+    return CS_EXPECT(draft, "{$:$,'outage':{'atMost':'0s'}}", kind, name);
+}
+
+/* Returns the limit of the main service; NULL: there is none. */
+static const cJSON *expect_services(struct cs_test_draft *draft)
+{
+    const struct cs_design *design = draft->design;
+    const struct cs_tested *tested = draft->tested;
+    const bool has_users = tested->has_client[CS_CLIENT_LOG_IN];
+    const cJSON *main = tested->service == NULL
+                            ? NULL
+                            : expect_outage(draft, tested->service_kind, tested->service);
+    bool has_clients = false;
+    for (int client = 0; client < CS_CLIENT_TYPES; client++) {
+        const char *name = cs_client_types[client].name;
+        has_clients = has_clients || tested->has_client[client];
+        if (name != tested->service && tested->has_client[client]) {
+            const cJSON *limit = expect_outage(draft, "client", name);
+            main = draft->is_of_recorders && client == CS_CLIENT_RECORDING ? limit : main;
+        }
+    }
+    const struct {
+        const char *kind;
+        bool is_there, has_limit;
+    } everything[] = {{"client", has_clients, true},
+                      {"component", design->n_components > 0, false},
+                      {"group", count_roles(design) > 0, !has_users && count_roles(design) > 1},
+                      {"database", !has_users && has_user_database(design), true}};
+    for (size_t i = 0; i < CS_LEN(everything); i++) {
+        if (everything[i].is_there && everything[i].has_limit) {
+            (void)expect_outage(draft, everything[i].kind, "*");
+        }
+    }
+    for (size_t i = 0; i < CS_LEN(everything); i++) {
+        if (everything[i].is_there) {
+            const bool is_database = strcmp(everything[i].kind, "database") == 0;
+            CS_EXPECT(draft, "{$:'*','is':$,'atEnd':true}", everything[i].kind,
+                      is_database ? "ONLINE" : "working");
+        }
+    }
+    return main;
+}
+
+/* ---- The runs ---- */
+
+/* By run and by element of "expect": the longest time among its subjects; CS_NEVER: a state was not
+ * reached, or an outage didn't end. */
+struct times {
+    cs_time *list;
+    size_t expectations;
+};
+
+static void take_times(void *context, size_t run, const struct cs_story *story,
+                       const struct cs_judgement *judgement)
+{
+    (void)story;
+    const struct times *times = context;
+    for (size_t i = 0; i < judgement->expectation_count; i++) {
+        const struct cs_expect_verdict *it = &judgement->expectations[i];
+        const size_t place = it->id[0] == 'e' ? strtoul(it->id + 1, NULL, 10) : 0; /* "e3-2" */
+        const cs_time took = it->took < 0 || it->verdict == CS_VERDICT_UNDECIDED ? CS_NEVER
+                                                                                 : it->took;
+        if (place >= 1 && place <= times->expectations) {
+            cs_time *longest = &times->list[run * times->expectations + place - 1];
+            *longest = took > *longest ? took : *longest;
+        }
+    }
+}
+
+/* The member that holds the expectation's time limit; NULL: it has none. */
+static cJSON *holder_of(cJSON *expectation, const char **member)
+{
+    cJSON *outage = cJSON_GetObjectItemCaseSensitive(expectation, "outage");
+    *member = outage != NULL ? "atMost" : "within";
+    return outage != NULL                                  ? outage
+           : cs_json_member(expectation, "within") != NULL ? expectation
+                                                           : NULL;
+}
+
+static const char *text_of(struct cs_test_draft *draft, const struct cs_test_file *file,
+                           bool is_trial)
+{
+    struct cs_text text = {0};
+    cs_json_begin(&text, NULL, "{");
+    if (file->schema != NULL) {
+        cs_json_text(&text, "$schema", file->schema);
+    }
+    cs_json_text(&text, "title", draft->title);
+    cs_json_text(&text, "description", draft->description);
+    if (draft->cites != NULL) {
+        cs_json_begin(&text, "cites", "[");
+        cs_json_text(&text, NULL, draft->cites);
+        cs_text_puts(&text, "]");
+    }
+    if (is_trial || file->path == NULL) {
+        cs_json_begin(&text, "design", file->design);
+    } else {
+        cs_json_text(&text, "design", file->path);
+    }
+    if (file->targets != NULL && !is_trial) {
+        cs_json_begin(&text, "targets", file->targets);
+    }
+    cs_edit_order(draft->edit.root, "tags until seed actions expect");
+    for (const cJSON *member = draft->edit.root->child; member != NULL; member = member->next) {
+        cs_value_save(member, member->string, &text);
+    }
+    cs_text_puts(&text, "}");
+    return cs_text_keep(draft->edit.arena, &text);
+}
+
+/* Runs the draft with the seeds 1, 2, 3 … and limits that can't be exceeded. */
+static enum cs_test_end measure(struct cs_test_draft *draft, const struct cs_test_file *file,
+                                const struct cs_workers *workers, struct times *times,
+                                struct cs_text *why)
+{
+    struct cs_arena *arena = draft->edit.arena;
+    for (cJSON *it = cs_edit_first(draft->edit.root, "expect"); it != NULL; it = it->next) {
+        const char *member = NULL;
+        cJSON *holder = holder_of(it, &member);
+        if (holder != NULL) {
+            cs_edit_set(&draft->edit, holder, "$:$", member,
+                        cs_draft_time(draft, draft->last + 2 * AFTERWARDS));
+        }
+        times->expectations++;
+    }
+    times->list = CS_NEW_ARRAY(arena, cs_time, CS_TEST_RUNS * times->expectations);
+    const char *text = text_of(draft, file, true);
+    struct cs_diags diags;
+    cs_diags_init(&diags, arena);
+    const struct cs_scenario *scenario = cs_scenario_read(arena, "", text, strlen(text), NULL,
+                                                          &diags);
+    if (scenario == NULL) {
+        cs_text_puts(why, diags.kept[0].message);
+        return CS_TEST_REFUSED;
+    }
+    const struct cs_repetition runs = {
+        .scenario = scenario,
+        .options = {.seed = 1, .is_unexplained = true, .event_limit = 1000000},
+        .count = CS_TEST_RUNS,
+        .varies_seed = true,
+        .take = take_times,
+        .context = times};
+    return cs_repeat(workers, &runs).interrupted ? CS_TEST_INTERRUPTED : CS_TEST_WRITTEN;
+}
+
+/* ---- The limits ---- */
+
+/* Adds the margin to the part of the time that isn't a fixed wait, and rounds up. */
+static cs_time with_margin(cs_time longest, cs_time wait)
+{
+    const cs_time margin = (longest - (longest >= wait ? wait : 0)) * CS_TEST_MARGIN_PERCENT / 100;
+    const cs_time limit = longest + (margin > CS_SECOND ? margin : CS_SECOND);
+    const cs_time unit = limit <= 20 * CS_SECOND   ? CS_SECOND
+                         : limit <= 2 * CS_MINUTE  ? 5 * CS_SECOND
+                         : limit <= 10 * CS_MINUTE ? 10 * CS_SECOND
+                                                   : CS_MINUTE;
+    return (limit + unit - 1) / unit * unit;
+}
+
+/* The limit of the expectation at this place; CS_NEVER: it gets none. No limit comes from a run
+ * that breaks the promise, since it would approve of that. */
+static cs_time limit_of(const struct cs_test_draft *draft, const struct times *times, size_t place,
+                        bool is_promised)
+{
+    const bool may_wait = draft->promise == CS_PROMISE_AFTER_WAIT;
+    cs_time longest = -1;
+    bool is_broken = false;
+    for (size_t run = 0; run < CS_TEST_RUNS; run++) {
+        const cs_time took = times->list[run * times->expectations + place];
+        const bool is_good = took < (may_wait ? CS_NEVER : draft->wait);
+        longest = is_good && took > longest ? took : longest;
+        is_broken = is_broken || !is_good;
+    }
+    if (is_promised && draft->promise == CS_PROMISE_NO_OUTAGE) {
+        return 0;
+    }
+    if (is_broken && !is_promised) {
+        return CS_NEVER;
+    }
+    return longest < 0    ? USUAL_LIMIT + (may_wait ? draft->wait : 0)
+           : longest == 0 ? 0
+                          : with_margin(longest, draft->wait);
+}
+
+static int slowest_seed(const struct times *times, size_t place)
+{
+    size_t slowest = 0;
+    for (size_t run = 1; run < CS_TEST_RUNS; run++) {
+        slowest = times->list[run * times->expectations + place] >
+                          times->list[slowest * times->expectations + place]
+                      ? run
+                      : slowest;
+    }
+    return (int)slowest + 1;
+}
+
+static bool is_of_clients(const cJSON *expectation, bool of_all)
+{
+    const cJSON *client = cs_json_member(expectation, "client");
+    return client != NULL && (strcmp(cs_text_at(client), "*") == 0) == of_all;
+}
+
+/* The limit for the outage of every client; CS_NEVER: there is none. */
+static cs_time common_limit(const struct cs_test_draft *draft, const struct times *times)
+{
+    size_t place = 0;
+    for (const cJSON *it = cs_edit_first(draft->edit.root, "expect"); it != NULL; it = it->next) {
+        if (is_of_clients(it, true)) {
+            return limit_of(draft, times, place, false);
+        }
+        place++;
+    }
+    return CS_NEVER;
+}
+
+/* A client keeps a limit of its own only if that is much tighter than the common one. */
+static bool adds_nothing(const cJSON *expectation, cs_time limit, cs_time common)
+{
+    if (cs_json_member(expectation, "atEnd") != NULL) {
+        return is_of_clients(expectation, true) && common == 0;
+    }
+    return is_of_clients(expectation, false) && common != CS_NEVER && limit >= common / 4 * 3;
+}
+
+static void set_limits(struct cs_test_draft *draft, const struct times *times, const cJSON *main)
+{
+    struct cs_edit *edit = &draft->edit;
+    cJSON *list = cJSON_GetObjectItemCaseSensitive(edit->root, "expect"), *next = NULL;
+    const cs_time common = common_limit(draft, times);
+    bool has_limit = false;
+    int seed = 1;
+    size_t place = 0;
+    for (cJSON *it = list == NULL ? NULL : list->child; it != NULL; it = next, place++) {
+        const char *member = NULL;
+        cJSON *holder = holder_of(it, &member);
+        const cs_time limit = limit_of(draft, times, place, it == main || holder == it);
+        next = it->next;
+        seed = it == main && draft->takes_slowest ? slowest_seed(times, place) : seed;
+        if ((holder != NULL && limit == CS_NEVER) ||
+            (it != main && adds_nothing(it, limit, common))) {
+            cJSON_Delete(cJSON_DetachItemViaPointer(list, it));
+        } else if (holder != NULL && holder != it && limit == 0 &&
+                   cs_json_member(it, "database") == NULL) {
+            cs_edit_remove(it, "outage");
+            cs_edit_set(edit, it, "'is':'working','always':true");
+        } else if (holder != NULL) {
+            cs_edit_set(edit, holder, "$:$", member,
+                        cs_draft_time(draft, holder == it && limit == 0 ? CS_SECOND : limit));
+            has_limit = has_limit || limit > 0;
+        }
+    }
+    if (has_limit) {
+        draft->description = CS_DRAFT_TEXT(
+            draft, "%s Time limits are the longest of %d simulated runs plus %d %%%s.",
+            draft->description, CS_TEST_RUNS, CS_TEST_MARGIN_PERCENT,
+            seed > 1 ? ", and the seed is that of the slowest run" : "");
+    }
+    cs_edit_set(edit, edit->root, "'seed':#", has_limit && seed > 1 ? seed : CS_NONE);
+}
+
+enum cs_test_end cs_test_write(const struct cs_tested *tested, const struct cs_design_test *test,
+                               const struct cs_test_file *file, const struct cs_workers *workers,
+                               struct cs_text *out)
+{
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    struct cs_test_draft draft = {.tested = tested, .design = tested->design};
+    struct times times = {0};
+    cs_edit_new(&draft.edit, arena);
+    cs_draft_test(&draft, test);
+    const cJSON *main = expect_services(&draft);
+    if (test->kind <= CS_TEST_UNPAUSED) {
+        cs_edit_set(&draft.edit, draft.edit.root, "'tags':['main']");
+    }
+    cs_edit_set(&draft.edit, draft.edit.root, "'until':$",
+                cs_draft_time(&draft, draft.last + AFTERWARDS));
+    const enum cs_test_end end = measure(&draft, file, workers, &times, out);
+    if (end == CS_TEST_WRITTEN) {
+        set_limits(&draft, &times, main);
+        cs_json_lay_out(out, text_of(&draft, file, false));
+        cs_text_puts(out, "\n");
+    }
+    cs_edit_close(&draft.edit);
+    cs_arena_free(arena);
+    return end;
+}

@@ -1,0 +1,231 @@
+/* Which tests a design gets. */
+#include <string.h>
+
+#include "models/sql/hosting.h"
+#include "sim/base/caseless.h"
+#include "study/suite/draft.h"
+
+/* ---- Whether they fit ---- */
+
+static bool has_disk(const struct cs_tested *tested)
+{
+    return cs_main_disk(tested) != CS_NONE || tested->design->sql.n_groups > 0 ||
+           cs_database_computer(tested->design) != CS_NONE;
+}
+
+static bool has_failover_limit(const struct cs_tested *tested)
+{
+    const struct cs_design *design = tested->design;
+    if (tested->program == CS_NONE || design->n_nodes < 2) {
+        return design->pair.present;
+    }
+    return cs_availability_group_as(design, tested->program) == CS_NONE ||
+           cs_automatic_partner(design, tested->role) != CS_NONE;
+}
+
+/* Milestone describes the Server Configurator for a cluster and for a single server. */
+static bool has_configurator(const struct cs_design *design)
+{
+    const int manager = cs_first_component(design, CS_C_MANAGEMENT_SERVER);
+    return manager != CS_NONE && !design->pair.present &&
+           (design->components[manager].resource != CS_NONE ||
+            design->components[manager].computer != CS_NONE);
+}
+
+static bool has_standby(const struct cs_design *design, bool is_hot)
+{
+    for (const struct cs_component *it = design->components;
+         it < design->components + design->n_components; it++) {
+        if (cs_is_tested_recorder(it, is_hot)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The first network of the machine with this Role; CS_NONE. */
+static int network_with(const struct cs_design *design, int machine, int64_t role)
+{
+    if (machine >= design->n_nodes) {
+        return role == 3 ? design->computers[machine - design->n_nodes].network : CS_NONE;
+    }
+    for (int i = 0; i < design->n_networks; i++) {
+        if (design->networks[i].props[CS_P_ROLE].value == role &&
+            (design->networks[i].nodes >> machine & 1) != 0) {
+            return i;
+        }
+    }
+    return CS_NONE;
+}
+
+const char *const cs_test_words[CS_TEST_WORDS] = {
+    "power-loss", "restart", "public-cable", "heartbeat-network",
+    "storage",    "disk",    "crashes",      "configurator"};
+
+const char *cs_test_for_word(const struct cs_tested *tested, int word, struct cs_design_test *test)
+{
+    enum { POWER_LOSS, RESTART, CABLE, HEARTBEAT, STORAGE, DISK, CRASHES, CONFIGURATOR };
+    static const enum cs_test_kind kinds[CS_TEST_WORDS] = {
+        CS_TEST_POWER_LOSS, CS_TEST_RESTART, CS_TEST_NETWORK, CS_TEST_NETWORK,
+        CS_TEST_STORAGE,    CS_TEST_DISK,    CS_TEST_CRASHES, CS_TEST_CONFIGURATOR};
+    const struct cs_design *design = tested->design;
+    *test = (struct cs_design_test){kinds[word], tested->server, cs_test_words[word], NULL};
+    if (tested->server == CS_NONE) {
+        return "a cluster, a Management Server or SQL Server";
+    }
+    switch (word) {
+    case CABLE:
+        test->subject = network_with(design, tested->server, 3);
+        return test->subject == CS_NONE ? "a network with Role 3" : NULL;
+    case HEARTBEAT:
+        test->subject = network_with(design, tested->server, 1);
+        return test->subject != CS_NONE ? NULL
+               : design->lacks_cluster  ? "a cluster, and the design has none"
+                                        : "a separate heartbeat network";
+    case STORAGE:
+        return design->n_disks > 0 || design->infrastructure.hypervisor.shared_datastore
+                   ? NULL
+                   : "shared storage, and the design has none";
+    case DISK:
+        return has_disk(tested) || design->n_disks > 0
+                   ? NULL
+                   : "shared storage or SQL Server, and the design has neither";
+    case CRASHES:
+        return has_failover_limit(tested)
+                   ? NULL
+                   : "a service that can fail over by itself, and the design has none";
+    case CONFIGURATOR:
+        return has_configurator(design)
+                   ? NULL
+                   : "an XProtect Management Server on a cluster or a single server";
+    default:
+        return NULL;
+    }
+}
+
+/* ---- The list ---- */
+
+struct listing {
+    struct cs_arena *arena;
+    struct cs_design_tests tests;
+};
+
+/* Letters and digits stay, also those beyond ASCII. The rest becomes hyphens. */
+static const char *file_name(struct cs_arena *arena, const char *stem, const char *subject)
+{
+    static const char vendor[] = "Milestone XProtect ";
+    subject += strncmp(subject, vendor, strlen(vendor)) == 0 ? strlen(vendor) : 0;
+    char *name = cs_arena_printf(arena, "%s-%s", stem, subject);
+    size_t length = 0;
+    for (const char *at = name; *at != '\0'; at++) {
+        const char c = cs_lower(*at);
+        if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || (unsigned char)c >= 0x80) {
+            name[length++] = c;
+        } else if (name[length - 1] != '-') {
+            name[length++] = '-';
+        }
+    }
+    length -= name[length - 1] == '-';
+    while (length > 100 || ((unsigned char)name[length] & 0xC0) == 0x80) {
+        length--; /* a long name is cut between two characters */
+    }
+    name[length] = '\0';
+    return name;
+}
+
+static void add(struct listing *listing, enum cs_test_kind kind, int subject, const char *stem,
+                const char *subject_name)
+{
+    struct cs_design_tests *tests = &listing->tests;
+    const char *plain = file_name(listing->arena, stem, subject_name), *name = plain;
+    for (size_t i = 0, number = 2; i < tests->count; i++) {
+        if (cs_same_name(tests->list[i].name, name)) {
+            name = cs_arena_printf(listing->arena, "%s-%zu", plain, number++);
+            i = 0;
+        }
+    }
+    tests->list[tests->count++] = (struct cs_design_test){kind, subject, name, NULL};
+}
+
+static void add_main_tests(struct listing *listing, const struct cs_tested *tested)
+{
+    const struct cs_design *design = tested->design;
+    add(listing, CS_TEST_RESTART, CS_NONE, "node-restart", "");
+    if (has_disk(tested)) {
+        add(listing, CS_TEST_DISK, CS_NONE, "disk-loss", "");
+    }
+    if (has_failover_limit(tested)) {
+        add(listing, CS_TEST_CRASHES, CS_NONE, "repeated-crashes", "");
+    }
+    if (has_configurator(design)) {
+        add(listing, CS_TEST_CONFIGURATOR, CS_NONE, "configuration-change", "");
+    }
+    if (has_configurator(design) && cs_management_computer(design) == CS_NONE) {
+        add(listing, CS_TEST_UNPAUSED, CS_NONE, "configuration-change-unpaused", "");
+    }
+}
+
+static void add_power_losses(struct listing *listing, const struct cs_design *design)
+{
+    for (int n = 0; n < design->n_nodes && !design->lacks_cluster; n++) {
+        if (!design->nodes[n].starts_off) {
+            add(listing, CS_TEST_POWER_LOSS, n, "power-loss", design->nodes[n].name);
+        }
+    }
+    for (int c = 0; c < design->n_computers; c++) {
+        if (cs_is_main_computer(design, c)) {
+            add(listing, CS_TEST_POWER_LOSS, design->n_nodes + c, "power-loss",
+                design->computers[c].name);
+        }
+    }
+}
+
+static void add_crashes(struct listing *listing, const struct cs_design *design)
+{
+    for (int r = 0; r < design->n_resources; r++) {
+        const struct cs_resource *it = &design->resources[r];
+        if (cs_types[it->type].class == CS_CLASS_SERVICE &&
+            cs_is_tested_role(&design->groups[it->group]) &&
+            it->props[CS_P_PERSISTENT_STATE].value != 0) {
+            add(listing, CS_TEST_SERVICE_CRASH, r, "crash", it->name);
+        }
+    }
+    /* A pair watches only these two (pair M7). */
+    const int manager = cs_first_component(design, CS_C_MANAGEMENT_SERVER);
+    if (design->pair.present && manager != CS_NONE) {
+        add(listing, CS_TEST_PAIR_CRASH, manager, "crash", design->components[manager].name);
+    }
+    if (design->pair.present && cs_pair_has_sql(design)) {
+        add(listing, CS_TEST_PAIR_CRASH, CS_NONE, "crash", "SQL Server");
+    }
+}
+
+struct cs_design_tests cs_design_tests(struct cs_arena *arena, const struct cs_tested *tested)
+{
+    enum { FIXED = 16 }; /* more than the tests that don't depend on a list of the design */
+    const struct cs_design *design = tested->design;
+    const int room = FIXED + design->n_nodes + design->n_networks + design->n_resources;
+    struct listing listing = {arena, {CS_NEW_ARRAY(arena, struct cs_design_test, (size_t)room), 0}};
+    if (tested->server != CS_NONE) {
+        add_main_tests(&listing, tested);
+        add_power_losses(&listing, design);
+    }
+    if (tested->n_spares > 0 && tested->server != CS_NONE) {
+        add(&listing, CS_TEST_SPARES, CS_NONE, "power-loss-other-servers", "");
+    }
+    for (int i = 0; i < design->n_networks && tested->server != CS_NONE; i++) {
+        add(&listing, CS_TEST_NETWORK, i, "network", design->networks[i].name);
+    }
+    if (design->witness != CS_NONE) {
+        add(&listing, CS_TEST_WITNESS, CS_NONE, "witness", "");
+    }
+    add_crashes(&listing, design);
+    if (has_standby(design, false)) {
+        add(&listing, CS_TEST_RECORDER, 0, "recorder-failover", "");
+    }
+    if (has_standby(design, true)) {
+        add(&listing, CS_TEST_RECORDER, 1, "recorder-hot-standby", "");
+    }
+    CS_ASSERT(listing.tests.count <= (size_t)room);
+    return listing.tests;
+}

@@ -1,0 +1,166 @@
+/* What the tests of a design are about. */
+#include "models/sql/hosting.h"
+#include "study/simulator.h"
+#include "study/suite/draft.h"
+
+/* The resource that the role is for: its engine, else its first program. */
+static int program_of(const struct cs_design *design, int role)
+{
+    int found = CS_NONE;
+    enum cs_purpose best = CS_PURPOSE_HELPER;
+    for (int r = 0; r < design->n_resources; r++) {
+        const enum cs_purpose purpose = cs_types[design->resources[r].type].purpose;
+        if (design->resources[r].group == role && purpose > best) {
+            found = r;
+            best = purpose;
+        }
+    }
+    return found;
+}
+
+static void find_role(struct cs_tested *tested)
+{
+    const struct cs_design *design = tested->design;
+    const int manager = cs_first_component(design, CS_C_MANAGEMENT_SERVER);
+    tested->sql_role = design->sql.n_groups > 0
+                           ? design->resources[design->sql.groups[0].resource].group
+                           : cs_sql_role(design);
+    tested->program = manager == CS_NONE ? CS_NONE : design->components[manager].resource;
+    tested->role = tested->program != CS_NONE ? design->resources[tested->program].group
+                                              : tested->sql_role;
+    for (int g = 0; tested->role == CS_NONE && g < design->n_groups; g++) {
+        tested->role = cs_is_tested_role(&design->groups[g]) ? g : CS_NONE;
+    }
+    if (tested->role != CS_NONE && tested->program == CS_NONE) {
+        tested->program = program_of(design, tested->role);
+    }
+}
+
+bool cs_is_main_computer(const struct cs_design *design, int computer)
+{
+    return computer == cs_management_computer(design) || cs_sql_runs_on(design, computer) ||
+           (design->pair.present && cs_pair_node_on(design, computer) != CS_NONE);
+}
+
+static int *find_owners(struct cs_arena *arena, const struct cs_design *design,
+                        struct cs_simulator *simulator)
+{
+    int *owners = CS_NEW_ARRAY(arena, int, (size_t)design->n_groups);
+    (void)cs_simulator_advance(simulator, CS_FIRST_FAULT - 1);
+    for (int g = 0; g < design->n_groups; g++) {
+        owners[g] = cs_simulator_world(simulator)->groups[g].owner;
+    }
+    return owners;
+}
+
+static bool interrupts_nothing(struct cs_simulator *simulator, const struct cs_operation *fault)
+{
+    cs_simulator_begin(simulator, 0);
+    cs_simulator_inject(simulator, (struct cs_injection){fault, CS_FIRST_FAULT});
+    bool is_harmless = cs_simulator_advance(simulator, CS_FIRST_FAULT + CS_TEST_REPAIR);
+    for (int i = 0; i < cs_simulator_measures(simulator)->n_services; i++) {
+        is_harmless = is_harmless && cs_simulator_downtime(simulator, i).total == 0;
+    }
+    return is_harmless;
+}
+
+static void find_spares(struct cs_arena *arena, struct cs_tested *tested,
+                        struct cs_simulator *simulator)
+{
+    const struct cs_design *design = tested->design;
+    const struct cs_catalogue *catalogue = cs_catalogue_of(arena, design);
+    bool *is_excluded = CS_NEW_ARRAY(arena, bool, (size_t)design->n_computers + 1);
+    for (const struct cs_component *it = design->components;
+         it < design->components + design->n_components; it++) {
+        if (it->computer != CS_NONE &&
+            (it->type == CS_C_RECORDING_SERVER || it->type == CS_C_SMART_CLIENT ||
+             it->type == CS_C_MANAGEMENT_CLIENT)) {
+            is_excluded[it->computer] = true;
+        }
+    }
+    for (size_t i = 0; i < catalogue->count && tested->n_spares < CS_TEST_SERVERS; i++) {
+        const struct cs_operation *fault = &catalogue->list[i].fault;
+        const int computer = fault->n_steps == 1 && fault->steps[0].verb == CS_V_POWER_LOSS
+                                 ? fault->steps[0].computer
+                                 : CS_NONE;
+        if (computer == CS_NONE || is_excluded[computer] || cs_is_main_computer(design, computer)) {
+            continue;
+        }
+        is_excluded[computer] = true;
+        if (interrupts_nothing(simulator, fault)) {
+            tested->spares[tested->n_spares++] = computer;
+        }
+    }
+}
+
+const struct cs_tested *cs_tested_of(struct cs_arena *arena, const struct cs_design *design)
+{
+    struct cs_tested *tested = CS_NEW(arena, struct cs_tested);
+    tested->design = design;
+    const struct cs_scenario idle = {
+        .design = design, .name = "", .file = "", .title = "", .until = CS_DAY, .seed = 1};
+    struct cs_simulator *simulator = cs_simulator_new(arena, &idle, 1);
+    tested->owners = find_owners(arena, design, simulator);
+    find_spares(arena, tested, simulator);
+    for (int i = 0; i < cs_simulator_world(simulator)->n_clients; i++) {
+        tested->has_client[cs_simulator_world(simulator)->clients[i].type] = true;
+    }
+    cs_simulator_free(simulator);
+    find_role(tested);
+    const int manager = cs_management_computer(design);
+    const int computer = design->pair.present ? design->pair.computers[CS_PRIMARY]
+                         : manager != CS_NONE ? manager
+                                              : cs_sql_computer(design);
+    if (tested->role != CS_NONE) {
+        tested->server = tested->owners[tested->role] != CS_NONE ? tested->owners[tested->role] : 0;
+    } else {
+        tested->server = computer != CS_NONE     ? design->n_nodes + computer
+                         : design->lacks_cluster ? CS_NONE
+                                                 : 0;
+    }
+    if (tested->has_client[CS_CLIENT_LOG_IN]) {
+        tested->service_kind = "client";
+        tested->service = cs_client_types[CS_CLIENT_LOG_IN].name;
+    } else if (tested->role != CS_NONE) {
+        tested->service_kind = "group";
+        tested->service = design->groups[tested->role].name;
+    }
+    return tested;
+}
+
+int cs_main_disk(const struct cs_tested *tested)
+{
+    const struct cs_design *design = tested->design;
+    for (int i = 0; i < design->sql.n_databases; i++) {
+        if (design->sql.databases[i].disk != CS_NONE) {
+            return design->sql.databases[i].disk;
+        }
+    }
+    const int roles[] = {tested->role, tested->sql_role};
+    for (size_t i = 0; i < CS_LEN(roles); i++) {
+        for (int r = 0; roles[i] != CS_NONE && r < design->n_resources; r++) {
+            if (design->resources[r].group == roles[i] && design->resources[r].disk != CS_NONE) {
+                return design->resources[r].disk;
+            }
+        }
+    }
+    return CS_NONE;
+}
+
+int cs_database_computer(const struct cs_design *design)
+{
+    return design->pair.present && cs_pair_has_sql(design) ? design->pair.computers[CS_PRIMARY]
+                                                           : cs_sql_computer(design);
+}
+
+int cs_automatic_partner(const struct cs_design *design, int role)
+{
+    const struct cs_availability_group *group =
+        &design->sql.groups[cs_availability_group_in(design, role)];
+    for (int i = 0; i < group->n_replicas && group->replicas[group->primary].is_automatic; i++) {
+        if (i != group->primary && group->replicas[i].is_automatic) {
+            return group->replicas[i].node;
+        }
+    }
+    return CS_NONE;
+}
