@@ -639,7 +639,7 @@ const struct cs_command cs_command_test = {
             "- failed: one was not met, an action had no effect, the run differs from its golden "
             "file (golden/NAME.story) or from a repetition, a limit was exceeded, or --strict "
             "found a warning\n"
-            "- undecided: the run ended too early, or no expectation or target was tested\n"
+            "- undecided: the run ended too early, or no expectation, rule or target was tested\n"
             "- error: the file is invalid or cannot be read\n"
             "- skipped: it was not run, because of --fail-fast or Ctrl-C\n"
             "The exit status is that of the worst case: 1 failed, 2 invalid file or nothing to "

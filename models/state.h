@@ -138,6 +138,7 @@ struct cs_action_run {
     /* The actions that had an effect, in the order of their last performance. Each is a number + 1;
      * 0: none. */
     int32_t earlier, later;
+    int32_t working; /* cs_count_working just before it, if another action waits for its end */
     struct cs_stream takes;
 };
 

@@ -183,7 +183,7 @@ static const char *initial_cause(const struct cs_running *run, const struct cs_r
 {
     const struct cs_record *root = cs_story_root(run->story, record);
     struct cs_text text = {0};
-    if (cs_story_is_setup(run->story, root)) {
+    if (cs_story_is_setup(run->story, root) || root == run->story->end) {
         return NULL;
     }
     cs_story_deed_alone(run->story, root, &text);

@@ -288,6 +288,7 @@ static void release_others(struct cs_world *w, uint32_t i)
 {
     for (int k = w->first_after[i]; k != CS_NONE; k = w->next_after[k]) {
         if (w->scenario->actions[k].when == CS_WHEN_FINISHED) {
+            w->actions[i].working = cs_count_working(w);
             watch(w, k);
         } else {
             post(w, k, cs_world_now(w));

@@ -119,11 +119,31 @@ static bool has_taken_effect(const struct cs_world *w, const struct cs_action_sp
                : action->group == CS_NONE || is_at_rest(w, action->group);
 }
 
+int32_t cs_count_working(const struct cs_world *w)
+{
+    const struct cs_design *design = w->design;
+    int32_t count = 0;
+    for (int i = 0; i < w->n_clients; i++) {
+        const char *where = NULL;
+        count += cs_client_missing(w, i, &where) == NULL;
+    }
+    for (int r = 0; r < design->n_resources; r++) {
+        count += w->resources[r].works && !design->groups[design->resources[r].group].is_core;
+    }
+    for (int d = 0; d < design->sql.n_databases; d++) {
+        count += w->databases[d].state == CS_DB_ONLINE;
+    }
+    return count;
+}
+
 /* What an action begins may be a further event of the same instant, so that must be over. */
 static bool has_finished(const struct cs_world *w, int i)
 {
+    const struct cs_action_spec *action = &w->scenario->actions[i];
     return cs_queue_next(w->kernel.queue) > cs_world_now(w) && w->actions[i].step == CS_NONE &&
-           has_taken_effect(w, &w->scenario->actions[i]);
+           (cs_verbs[action->verb].class == CS_VERB_FAULT
+                ? cs_count_working(w) >= w->actions[i].working && is_at_rest(w, CS_NONE)
+                : has_taken_effect(w, action));
 }
 
 bool cs_condition_holds(const struct cs_world *w, const struct cs_action_spec *action)

@@ -53,6 +53,29 @@ static void see_line(struct downtimes *all, int side, const char *line)
     it->out_since[side] = strstr(end, "-> not working") != NULL ? at : -1;
 }
 
+/* Reads " state database/AppData: ONLINE -> OFFLINE (…)". */
+static void see_database(struct downtimes *all, int side, const char *line)
+{
+    static const char kind[] = " state ", part[] = " state database/";
+    const char *rest = NULL;
+    const cs_time at = cs_golden_clock(line, &rest);
+    const char *arrow = strstr(rest, " -> "), *end = arrow;
+    if (at < 0 || arrow == NULL || strncmp(rest, part, strlen(part)) != 0) {
+        return;
+    }
+    while (end > rest + strlen(part) && *end != ':') {
+        end--;
+    }
+    struct downtime *it = downtime_of(all, rest + strlen(kind),
+                                      (size_t)(end - rest) - strlen(kind));
+    if (strncmp(arrow, " -> ONLINE", strlen(" -> ONLINE")) == 0) {
+        it->total[side] += at - (it->out_since[side] < 0 ? 0 : it->out_since[side]);
+        it->out_since[side] = -1;
+    } else if (it->out_since[side] < 0) {
+        it->out_since[side] = at;
+    }
+}
+
 static cs_time change_of(const struct downtime *it)
 {
     return llabs(it->total[NOW] - it->total[BEFORE]);
@@ -109,9 +132,11 @@ const char *cs_golden_effect(const struct cs_story *story, const struct cs_lines
                             CS_NEW_ARRAY(arena, struct downtime, old->count + new->count), 0};
     for (size_t i = 0; i < old->count; i++) {
         see_line(&all, BEFORE, old->list[i]);
+        see_database(&all, BEFORE, old->list[i]);
     }
     for (size_t i = 0; i < new->count; i++) {
         see_line(&all, NOW, new->list[i]);
+        see_database(&all, NOW, new->list[i]);
     }
     keep_changed(story, &all);
     if (old->count == 0) {

@@ -69,6 +69,11 @@ static inline bool cs_is_tested_role(const struct cs_group *group)
     return !group->is_core && !group->planned && group->n_resources > 0;
 }
 
+static inline bool cs_is_hang(enum cs_verb_id verb)
+{
+    return verb == CS_V_HANG_SERVICE || verb == CS_V_HANG_COMPONENT;
+}
+
 /* Whether the computer runs the Management Server or SQL Server, and so has a test of its own. */
 bool cs_is_main_computer(const struct cs_design *design, int computer);
 

@@ -316,6 +316,26 @@ static void suffer(struct cs_test_draft *draft, const struct cs_failure *failure
     draft->description = "All services must work again in the end.";
 }
 
+/* Monitoring ends a hang, so nobody repairs it. */
+static void survive(struct cs_test_draft *draft, const struct cs_failure *failure)
+{
+    const bool is_hang = cs_is_hang(failure->fault.steps->verb);
+    draft->last = add_steps(draft, "fault", &failure->fault, CS_FIRST_FAULT, false);
+    if (!is_hang) {
+        draft->last = add_steps(draft, "repair", &failure->repair, draft->last + CS_TEST_REPAIR,
+                                false);
+        cs_draft_operator(draft);
+    }
+    draft->promise = CS_PROMISE_RECOVERY;
+    draft->title = failure->title;
+    draft->description = is_hang ? CS_DRAFT_TEXT(draft, "%s hangs. The monitoring must restart it.",
+                                                 failure->subject)
+                                 : CS_DRAFT_TEXT(draft,
+                                                 "The failure is repaired after %s. The design "
+                                                 "must recover without waiting for that.",
+                                                 cs_draft_span(draft, CS_TEST_REPAIR));
+}
+
 void cs_draft_test(struct cs_test_draft *draft, const struct cs_design_test *test)
 {
     draft->wait = CS_TEST_REPAIR;
@@ -355,6 +375,9 @@ void cs_draft_test(struct cs_test_draft *draft, const struct cs_design_test *tes
         break;
     case CS_TEST_RECORDER:
         lose_recorders(draft, test->subject == 1);
+        break;
+    case CS_TEST_SURVIVED:
+        survive(draft, test->failure);
         break;
     case CS_TEST_STORAGE:
         lose_storage(draft);

@@ -200,11 +200,26 @@ static void add_crashes(struct listing *listing, const struct cs_design *design)
     }
 }
 
+static void add_survived(struct listing *listing, const struct cs_tested *tested)
+{
+    for (int i = 0; i < tested->n_survived; i++) {
+        const struct cs_failure *it = tested->survived[i];
+        const enum cs_verb_id verb = it->fault.steps->verb;
+        const char *stem = verb == CS_V_FAIL_CONTROLLER ? "loss-of-controller"
+                           : verb == CS_V_CUT_ROUTE     ? "loss-of-route"
+                           : cs_is_hang(verb)           ? "hang"
+                                                        : "loss-of";
+        add(listing, CS_TEST_SURVIVED, CS_NONE, stem, it->subject == NULL ? "" : it->subject);
+        listing->tests.list[listing->tests.count - 1].failure = it;
+    }
+}
+
 struct cs_design_tests cs_design_tests(struct cs_arena *arena, const struct cs_tested *tested)
 {
     enum { FIXED = 16 }; /* more than the tests that don't depend on a list of the design */
     const struct cs_design *design = tested->design;
-    const int room = FIXED + design->n_nodes + design->n_networks + design->n_resources;
+    const int room = FIXED + design->n_nodes + design->n_networks + design->n_resources +
+                     tested->n_survived;
     struct listing listing = {arena, {CS_NEW_ARRAY(arena, struct cs_design_test, (size_t)room), 0}};
     if (tested->server != CS_NONE) {
         add_main_tests(&listing, tested);
@@ -219,6 +234,7 @@ struct cs_design_tests cs_design_tests(struct cs_arena *arena, const struct cs_t
     if (design->witness != CS_NONE) {
         add(&listing, CS_TEST_WITNESS, CS_NONE, "witness", "");
     }
+    add_survived(&listing, tested);
     add_crashes(&listing, design);
     if (has_standby(design, false)) {
         add(&listing, CS_TEST_RECORDER, 0, "recorder-failover", "");

@@ -65,10 +65,9 @@ static bool interrupts_nothing(struct cs_simulator *simulator, const struct cs_o
 }
 
 static void find_spares(struct cs_arena *arena, struct cs_tested *tested,
-                        struct cs_simulator *simulator)
+                        const struct cs_catalogue *catalogue, struct cs_simulator *simulator)
 {
     const struct cs_design *design = tested->design;
-    const struct cs_catalogue *catalogue = cs_catalogue_of(arena, design);
     bool *is_excluded = CS_NEW_ARRAY(arena, bool, (size_t)design->n_computers + 1);
     for (const struct cs_component *it = design->components;
          it < design->components + design->n_components; it++) {
@@ -93,6 +92,71 @@ static void find_spares(struct cs_arena *arena, struct cs_tested *tested,
     }
 }
 
+/* Whether the design has a spare part, a second place or monitoring for the fault. Of equal parts,
+ * the first stands for all. */
+static bool is_provided_for(const struct cs_tested *tested, const struct cs_action_spec *fault)
+{
+    const struct cs_design *design = tested->design;
+    const struct cs_infrastructure *all = &design->infrastructure;
+    const bool restarts_hung = all->monitoring == CS_MONITORING_RESTART;
+    const int place = cs_machine_domain(design, tested->server);
+    int first = CS_NONE;
+    switch ((int)fault->verb) {
+    case CS_V_FAIL_CONTROLLER:
+        return design->n_controllers > 1 && fault->controller == 0;
+    case CS_V_FAIL_ARRAY:
+        return fault->array == 0;
+    case CS_V_FAIL_SWITCH:
+        return cs_network_switches(design, all->switches[fault->network_switch].network, &first) >
+                   1 &&
+               first == fault->network_switch;
+    case CS_V_CUT_ROUTE:
+        return cs_domain_within(design, place, fault->domain) ||
+               cs_domain_within(design, place, fault->to_domain);
+    case CS_V_FAIL_DOMAIN:
+        return cs_domain_within(design, place, fault->domain);
+    case CS_V_HANG_SERVICE:
+        return restarts_hung && fault->resource != CS_NONE && fault->resource == tested->program;
+    case CS_V_HANG_COMPONENT:
+        return restarts_hung &&
+               design->components[fault->component].type == CS_C_MANAGEMENT_SERVER &&
+               design->n_nodes + fault->computer == tested->server;
+    default:
+        return false;
+    }
+}
+
+static bool returns_by_itself(struct cs_simulator *simulator, int service,
+                              const struct cs_operation *fault)
+{
+    bool does = true;
+    for (uint32_t run = 0; does && run < CS_TEST_RUNS; run++) {
+        cs_simulator_begin(simulator, run);
+        cs_simulator_inject(simulator, (struct cs_injection){fault, CS_FIRST_FAULT});
+        does = cs_simulator_advance(simulator, CS_FIRST_FAULT + CS_TEST_REPAIR) &&
+               !cs_simulator_downtime(simulator, service).lasts;
+    }
+    return does;
+}
+
+static void find_survived(struct cs_arena *arena, struct cs_tested *tested,
+                          const struct cs_catalogue *catalogue, struct cs_simulator *simulator)
+{
+    const int service = tested->service == NULL || tested->server == CS_NONE
+                            ? CS_NONE
+                            : cs_measures_find(cs_simulator_measures(simulator),
+                                               cs_arena_printf(arena, "%s/%s", tested->service_kind,
+                                                               tested->service));
+    tested->survived = CS_NEW_ARRAY(arena, const struct cs_failure *, catalogue->count + 1);
+    for (size_t i = 0; service != CS_NONE && i < catalogue->count; i++) {
+        const struct cs_failure *it = &catalogue->list[i];
+        if (it->type != NULL && is_provided_for(tested, it->fault.steps) &&
+            returns_by_itself(simulator, service, &it->fault)) {
+            tested->survived[tested->n_survived++] = it;
+        }
+    }
+}
+
 const struct cs_tested *cs_tested_of(struct cs_arena *arena, const struct cs_design *design)
 {
     struct cs_tested *tested = CS_NEW(arena, struct cs_tested);
@@ -101,11 +165,11 @@ const struct cs_tested *cs_tested_of(struct cs_arena *arena, const struct cs_des
         .design = design, .name = "", .file = "", .title = "", .until = CS_DAY, .seed = 1};
     struct cs_simulator *simulator = cs_simulator_new(arena, &idle, 1);
     tested->owners = find_owners(arena, design, simulator);
-    find_spares(arena, tested, simulator);
+    const struct cs_catalogue *catalogue = cs_catalogue_of(arena, design);
+    find_spares(arena, tested, catalogue, simulator);
     for (int i = 0; i < cs_simulator_world(simulator)->n_clients; i++) {
         tested->has_client[cs_simulator_world(simulator)->clients[i].type] = true;
     }
-    cs_simulator_free(simulator);
     find_role(tested);
     const int manager = cs_management_computer(design);
     const int computer = design->pair.present ? design->pair.computers[CS_PRIMARY]
@@ -125,6 +189,8 @@ const struct cs_tested *cs_tested_of(struct cs_arena *arena, const struct cs_des
         tested->service_kind = "group";
         tested->service = design->groups[tested->role].name;
     }
+    find_survived(arena, tested, catalogue, simulator);
+    cs_simulator_free(simulator);
     return tested;
 }
 

@@ -23,6 +23,7 @@ enum cs_test_kind {
     CS_TEST_SERVICE_CRASH, /* of the resource `subject` */
     CS_TEST_PAIR_CRASH,    /* of the component `subject` on a pair; CS_NONE: of SQL Server */
     CS_TEST_RECORDER, /* of the servers with a hot standby if `subject` is 1, else of the others */
+    CS_TEST_SURVIVED, /* of a `failure` against which the design has a spare part */
     CS_TEST_STORAGE,  /* this and the next are in no suite */
     CS_TEST_CATALOGUE
 };
@@ -31,7 +32,7 @@ struct cs_design_test {
     enum cs_test_kind kind;
     int subject;
     const char *name;                 /* of its file, without ".json"; unique in any letter case */
-    const struct cs_failure *failure; /* of CS_TEST_CATALOGUE */
+    const struct cs_failure *failure; /* of CS_TEST_SURVIVED and CS_TEST_CATALOGUE */
 };
 
 /* The most servers that fail in one test, one after the other. */
@@ -48,6 +49,10 @@ struct cs_tested {
     const char *service_kind, *service; /* what users miss most: "client", "Log in"; may be NULL */
     bool has_client[CS_CLIENT_TYPES];
     int spares[CS_TEST_SERVERS], n_spares; /* other computers, whose loss interrupts no service */
+    /* Failures of redundant parts, of places and hangs, after which that service returns by itself.
+     */
+    const struct cs_failure **survived;
+    int n_survived;
 };
 
 /* The result is the arena's, and refers to the design. */

@@ -27,6 +27,18 @@ Test(scenario_words, an_action_can_wait_until_another_has_finished)
                 "Did you mean \"one\"?");
 }
 
+Test(scenario_words, a_fault_has_finished_when_all_works_again)
+{
+    expect_has(run("{'id':'one','at':'10m','do':'KillService','resource':" MANAGER "},"
+                   "{'when':{'finished':'one'},'do':'KillService','resource':" MANAGER "}",
+                   "{'group':'Management Server','failovers':{'exactly':1}}", ""),
+               0, " met.\n");
+    expect_has(run("{'id':'one','at':'10m','do':'PowerLoss','node':'N1'},"
+                   "{'when':{'finished':'one'},'do':'PowerOn','node':'N1'}",
+                   "{'host':'N1','is':'Off','at':'11m'},{'node':'N1','is':'Up','atEnd':true}", ""),
+               0, " met.\n");
+}
+
 Test(scenario_words, an_action_can_wait_for_a_service)
 {
     expect_has(run(N1_OFF ",{'id':'on','when':{'client':'Log in','is':'not working'},'delay':'7m',"

@@ -83,6 +83,33 @@ Test(own_design, fails_without_golden_files_after_a_regression)
     }
 }
 
+Test(own_design, fails_when_a_redundancy_is_removed)
+{
+    static const struct {
+        const char *with, *without, *test;
+    } rows[] = {
+        {"--nodes S --hosts 2 --hypervisor-ha", "--nodes S --hosts 2", "loss-of-host1"},
+        {"--template sql --controllers 2", "--template sql --controllers 1",
+         "loss-of-controller-a"},
+        {"--template sql --switches 2", "--template sql", "loss-of-public-sw1"},
+        {"--template sql --rooms 2", "--template sql --rooms 2 --no-mirror", "loss-of-room-a"},
+        {"--template xprotect --monitoring restart", "--template xprotect",
+         "hang-management-server"},
+    };
+    for (size_t i = 0; i < CS_LEN(rows); i++) {
+        expect_has(
+            formatted(
+                "rm -rf t; @ init design d.json --force %s >o; @ init suite t --design d.json >o; "
+                "@ test t --strict --only %s",
+                rows[i].with, rows[i].test),
+            0, "PASSED: 1 ");
+        expect_is(formatted("@ init design d.json --force %s >o; @ test t --strict --only %s >o "
+                            "2>&1 || echo red",
+                            rows[i].without, rows[i].test),
+                  0, "red\n");
+    }
+}
+
 Test(own_design, with_a_flaw_gets_no_test_that_approves_of_it)
 {
     expect_has(DESIGN("--template sql")
@@ -139,6 +166,13 @@ Test(own_design, has_a_golden_difference_that_begins_with_its_effect)
                    ".SqlServer.Databases[0].AnalysisTime = \"40s\"") "@ test t/disk-loss.json "
                                                                      "--width 300",
                1, "    Downtime of Log in: 3", " before, 3");
+}
+
+Test(own_design, has_the_downtime_of_a_database_in_a_golden_difference)
+{
+    expect_has(SUITE("--template sql") "@ test t --update >o; " EDIT(
+                   ".SqlServer.Databases[0].AnalysisTime = \"12s\"") "@ test t --only node-restart",
+               1, "Downtime of AppData: ");
 }
 
 Test(own_design, keeps_its_table_of_recording_servers)
