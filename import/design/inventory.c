@@ -233,6 +233,7 @@ struct cs_inventory cs_configuration_inventory(const struct cs_configuration *co
     struct cs_draft *draft = CS_NEW(configuration->arena, struct cs_draft);
     draft->arena = configuration->arena;
     draft->configuration = configuration;
+    draft->part_names = cs_map_new(draft->arena, 1);
     cs_draft_read_inventory(draft);
     struct cs_known_role *roles = CS_NEW_ARRAY(draft->arena, struct cs_known_role,
                                                draft->n_groups + 1);

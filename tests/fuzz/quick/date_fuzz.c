@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "scenarios/src/reader/dates.h"
+#include "sim/base/caseless.h"
 #include "sim/base/spelling.h"
 #include "tests/fuzz/fuzz.h"
 
@@ -65,7 +66,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         }
     }
     cs_time moment = -1;
-    if (cs_read_expiry(&reader, item, "a date", &moment) && strcmp(text, "never") != 0) {
+    if (cs_read_expiry(&reader, item, "a date", &moment) && !cs_same_name(text, "never")) {
         check_moment(text, moment);
     }
     cs_json_free(reader.json);
