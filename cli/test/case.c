@@ -178,12 +178,19 @@ static void repeat(struct cs_running *run)
 
 /* ---- Judging ---- */
 
-/* "Cluster1 loses power (00:10:00)" */
+static bool is_repair(const struct cs_running *run, const struct cs_record *root)
+{
+    return root->kind == CS_KIND_REPAIR ||
+           (root->kind == CS_KIND_ACTION && root < run->story->end &&
+            root[1].kind == CS_KIND_REPAIR);
+}
+
+/* "Cluster1 loses power (00:10:00)"; NULL: the failure was only noticed at a repair. */
 static const char *initial_cause(const struct cs_running *run, const struct cs_record *record)
 {
     const struct cs_record *root = cs_story_root(run->story, record);
     struct cs_text text = {0};
-    if (cs_story_is_setup(run->story, root) || root == run->story->end) {
+    if (cs_story_is_setup(run->story, root) || root == run->story->end || is_repair(run, root)) {
         return NULL;
     }
     cs_story_deed_alone(run->story, root, &text);

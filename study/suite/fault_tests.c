@@ -11,6 +11,14 @@ static void lose_power(struct cs_test_draft *draft, int machine)
     (void)cs_draft_repair(draft, CS_V_POWER_ON, machine);
     const bool is_taken_over = cs_draft_takeover(draft, machine, "fault");
     const bool waits = draft->promise == CS_PROMISE_AFTER_WAIT;
+    for (int g = 0; g < draft->design->sql.n_groups; g++) {
+        const struct cs_availability_group *group = &draft->design->sql.groups[g];
+        const int replica = cs_replica_on(group, machine);
+        if (replica != CS_NONE && replica != group->primary) {
+            CS_EXPECT(draft, "{'replica':{'resource':$,'node':$},'is':'SECONDARY','atEnd':true}",
+                      draft->design->resources[group->resource].name, name);
+        }
+    }
     draft->takes_slowest = true;
     draft->title = CS_DRAFT_TEXT(draft, "Power loss of %s", name);
     draft->description = CS_DRAFT_TEXT(
@@ -251,12 +259,12 @@ static void lose_recorders(struct cs_test_draft *draft, bool is_hot)
 {
     const struct cs_design *design = draft->design;
     int *all = CS_NEW_ARRAY(draft->edit.arena, int, (size_t)design->n_components);
-    int count = 0, chosen[CS_TEST_SERVERS] = {0};
+    int count = 0, chosen[CS_TEST_RECORDERS] = {0};
     for (int c = 0; c < design->n_components; c++) {
         all[count] = design->components[c].computer;
         count += cs_is_tested_recorder(&design->components[c], is_hot);
     }
-    const int tested = count < CS_TEST_SERVERS ? count : CS_TEST_SERVERS;
+    const int tested = count < CS_TEST_RECORDERS ? count : CS_TEST_RECORDERS;
     for (int i = 0; i < tested; i++) {
         chosen[i] = all[tested == 1 ? 0 : i * (count - 1) / (tested - 1)];
     }
@@ -271,9 +279,11 @@ static void lose_recorders(struct cs_test_draft *draft, bool is_hot)
                   "%s loses power for %s. A failover recording server must take over its cameras.",
                   design->computers[all[0]].name, cs_draft_span(draft, CS_TEST_REPAIR))
             : CS_DRAFT_TEXT(draft,
-                            "%d recording servers lose power for %s, one after the other. Each "
+                            "%s recording servers lose power for %s, one after the other. Each "
                             "time, a failover recording server must take over the cameras.",
-                            tested, cs_draft_span(draft, CS_TEST_REPAIR));
+                            tested < count ? CS_DRAFT_TEXT(draft, "%d of the %d", tested, count)
+                                           : CS_DRAFT_TEXT(draft, "%d", count),
+                            cs_draft_span(draft, CS_TEST_REPAIR));
 }
 
 /* ---- Any failure of the catalogue ---- */

@@ -1,4 +1,6 @@
 /* What the tests of a design are about. */
+#include <string.h>
+
 #include "models/sql/hosting.h"
 #include "study/simulator.h"
 #include "study/suite/draft.h"
@@ -92,6 +94,26 @@ static void find_spares(struct cs_arena *arena, struct cs_tested *tested,
     }
 }
 
+/* Whether the place holds a node, a central server, or a recording server that has a standby. */
+static bool holds_servers(const struct cs_design *design, int domain)
+{
+    for (int machine = 0; machine < design->n_nodes + design->n_computers; machine++) {
+        if ((machine < design->n_nodes || cs_is_main_computer(design, machine - design->n_nodes)) &&
+            cs_domain_within(design, cs_machine_domain(design, machine), domain)) {
+            return true;
+        }
+    }
+    for (const struct cs_component *it = design->components;
+         it < design->components + design->n_components; it++) {
+        if ((cs_is_tested_recorder(it, false) || cs_is_tested_recorder(it, true)) &&
+            cs_domain_within(design, cs_machine_domain(design, design->n_nodes + it->computer),
+                             domain)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whether the design has a spare part, a second place or monitoring for the fault. Of equal parts,
  * the first stands for all. */
 static bool is_provided_for(const struct cs_tested *tested, const struct cs_action_spec *fault)
@@ -114,7 +136,8 @@ static bool is_provided_for(const struct cs_tested *tested, const struct cs_acti
         return cs_domain_within(design, place, fault->domain) ||
                cs_domain_within(design, place, fault->to_domain);
     case CS_V_FAIL_DOMAIN:
-        return cs_domain_within(design, place, fault->domain);
+        return cs_domain_within(design, place, fault->domain) ||
+               (tested->n_places < CS_TEST_SERVERS && holds_servers(design, fault->domain));
     case CS_V_HANG_SERVICE:
         return restarts_hung && fault->resource != CS_NONE && fault->resource == tested->program;
     case CS_V_HANG_COMPONENT:
@@ -126,15 +149,28 @@ static bool is_provided_for(const struct cs_tested *tested, const struct cs_acti
     }
 }
 
-static bool returns_by_itself(struct cs_simulator *simulator, int service,
-                              const struct cs_operation *fault)
+/* Log-in is measured once for each control room. */
+static bool is_main_service(struct cs_arena *arena, const struct cs_tested *tested,
+                            const char *subject)
 {
+    return tested->has_client[CS_CLIENT_LOG_IN]
+               ? cs_service_class_of(subject) == CS_SERVICE_LOG_IN
+               : strcmp(subject, cs_arena_printf(arena, "group/%s", tested->service)) == 0;
+}
+
+static bool returns_by_itself(struct cs_arena *arena, const struct cs_tested *tested,
+                              struct cs_simulator *simulator, const struct cs_operation *fault)
+{
+    const struct cs_measures *measures = cs_simulator_measures(simulator);
     bool does = true;
     for (uint32_t run = 0; does && run < CS_TEST_RUNS; run++) {
         cs_simulator_begin(simulator, run);
         cs_simulator_inject(simulator, (struct cs_injection){fault, CS_FIRST_FAULT});
-        does = cs_simulator_advance(simulator, CS_FIRST_FAULT + CS_TEST_REPAIR) &&
-               !cs_simulator_downtime(simulator, service).lasts;
+        does = cs_simulator_advance(simulator, CS_FIRST_FAULT + CS_TEST_REPAIR);
+        for (int s = 0; does && s < measures->n_services; s++) {
+            does = !cs_simulator_downtime(simulator, s).lasts ||
+                   !is_main_service(arena, tested, measures->subjects[s]);
+        }
     }
     return does;
 }
@@ -142,17 +178,14 @@ static bool returns_by_itself(struct cs_simulator *simulator, int service,
 static void find_survived(struct cs_arena *arena, struct cs_tested *tested,
                           const struct cs_catalogue *catalogue, struct cs_simulator *simulator)
 {
-    const int service = tested->service == NULL || tested->server == CS_NONE
-                            ? CS_NONE
-                            : cs_measures_find(cs_simulator_measures(simulator),
-                                               cs_arena_printf(arena, "%s/%s", tested->service_kind,
-                                                               tested->service));
+    const bool has_service = tested->service != NULL && tested->server != CS_NONE;
     tested->survived = CS_NEW_ARRAY(arena, const struct cs_failure *, catalogue->count + 1);
-    for (size_t i = 0; service != CS_NONE && i < catalogue->count; i++) {
+    for (size_t i = 0; has_service && i < catalogue->count; i++) {
         const struct cs_failure *it = &catalogue->list[i];
         if (it->type != NULL && is_provided_for(tested, it->fault.steps) &&
-            returns_by_itself(simulator, service, &it->fault)) {
+            returns_by_itself(arena, tested, simulator, &it->fault)) {
             tested->survived[tested->n_survived++] = it;
+            tested->n_places += it->fault.steps->verb == CS_V_FAIL_DOMAIN;
         }
     }
 }

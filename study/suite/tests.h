@@ -35,8 +35,9 @@ struct cs_design_test {
     const struct cs_failure *failure; /* of CS_TEST_SURVIVED and CS_TEST_CATALOGUE */
 };
 
-/* The most servers that fail in one test, one after the other. */
-enum { CS_TEST_SERVERS = 8 };
+/* The most servers, and recording servers, that fail in one test, one after the other. The first
+ * also limits the places that get a test. */
+enum { CS_TEST_SERVERS = 8, CS_TEST_RECORDERS = 32 };
 
 /* What the tests of a design are about. Members are CS_NONE where the design has no such thing. */
 struct cs_tested {
@@ -52,7 +53,7 @@ struct cs_tested {
     /* Failures of redundant parts, of places and hangs, after which that service returns by itself.
      */
     const struct cs_failure **survived;
-    int n_survived;
+    int n_survived, n_places; /* all of them; those of places */
 };
 
 /* The result is the arena's, and refers to the design. */

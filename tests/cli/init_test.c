@@ -22,6 +22,10 @@ static const struct {
 } versions[] = {{"2008 R2", 2008}, {"2012", 2012}, {"2012 R2", 2012}, {"2016", 2016},
                 {"2019", 2019},    {"2022", 2022}, {"2025", 2025}};
 
+/* Only a design with a warning may fail its test. */
+#define RUNS_OR_IS_FLAWED                                                                          \
+    "{ @ run s.json --quiet --runs 1 || { test $? = 1 && ! @ check s.json --strict >o; }; } && "
+
 Test(choices, of_init_run_or_are_refused_with_a_reason)
 {
     for (int t = 0; t < 3; t++) {
@@ -36,7 +40,7 @@ Test(choices, of_init_run_or_are_refused_with_a_reason)
                                      "--windows '%s' 2>&1 >/dev/null | grep -q 'requires Windows "
                                      "Server 2016 or later'"
                                    : "@ init scenario --template %s --witness %s --fault %s "
-                                     "--windows '%s' >s.json && @ run s.json --quiet && "
+                                     "--windows '%s' >s.json && " RUNS_OR_IS_FLAWED
                                      "@ check s.json --json >c.json && jq -e '.errors == 0 "
                                      "and .warnings == %d' c.json",
                                templates[t], witnesses[w], faults[(t + w + v) % n_faults],
@@ -75,7 +79,7 @@ Test(choices, of_the_surroundings_run_without_errors)
         bool storage = t == 1 || t == 2 || w == 0;
         (void)snprintf(command, sizeof command,
                        "@ init scenario %s --storage %s --witness %s --sites %d --heartbeat %s "
-                       "--fault %s >s.json && @ run s.json --quiet --runs 1 && "
+                       "--fault %s >s.json && " RUNS_OR_IS_FLAWED
                        "@ check s.json --json | jq -e '.errors == 0'",
                        roles[t], storages[storage ? i / 4 % 3 : 0], witnesses[w], 1 + (i + w) % 2,
                        i / 2 % 2 == 0 ? "separate" : "shared", faults[i % 5 % 3]);

@@ -261,7 +261,8 @@ static bool is_authored(const char *path)
 static bool is_output(const struct line *line, const char *path)
 {
     static const char inputs[] = " cover logo design against scenario ";
-    bool writes_operand = strstr(line->command->operands, "[FILE]") != NULL;
+    bool writes_operand = strstr(line->command->operands, "[FILE]") != NULL ||
+                          strstr(line->command->operands, "[PATH]") != NULL;
     bool output = false;
     for (size_t i = 2; i < line->count; i++) {
         const char *option = line->options[i];
