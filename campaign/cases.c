@@ -1,6 +1,8 @@
 /* Shuffles the ranks of inputs, and measures how much an input tells about an outcome. */
 #include "campaign/cases.h"
 
+#include <stdlib.h>
+
 #include "sim/base/random.h"
 
 const char *const cs_guess_words[CS_GUESS_ABOUTS] = {"every", "repair", "takeover"};
@@ -61,4 +63,19 @@ void cs_weigh_inputs(struct cs_case_question *question, const struct cs_sizing_s
             question->measure = &all[i];
         }
     }
+}
+
+static int by_size(const void *a, const void *b)
+{
+    return (*(const double *)a > *(const double *)b) - (*(const double *)a < *(const double *)b);
+}
+
+double cs_likely_downtime(const struct cs_sizing_service *service)
+{
+    double all[CS_CASES];
+    for (size_t i = 0; i < CS_CASES; i++) {
+        all[i] = cs_downtime_in(service, i);
+    }
+    qsort(all, CS_CASES, sizeof *all, by_size);
+    return all[(size_t)(CS_CASES * CS_LIKELY) - 1];
 }

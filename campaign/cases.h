@@ -13,6 +13,9 @@ enum { CS_CASES = 2000, CS_OUTCOMES_MOST = 8 };
 /* A chance from here on is no longer told apart from certainty. */
 #define CS_NEARLY_ALL 0.95
 
+/* An availability that is met in fewer cases is probably missed. */
+#define CS_LIKELY 0.5
+
 /* A choice that is the best in fewer cases is called close. */
 #define CS_CLEAR_CHOICE 0.75
 
@@ -31,6 +34,9 @@ static inline double cs_downtime_in(const struct cs_sizing_service *service, siz
     return service->sensitivity.cases != NULL ? service->sensitivity.cases[i]
                                               : service->downtime_us.value;
 }
+
+/* The least downtime that the share CS_LIKELY of the cases doesn't exceed. */
+double cs_likely_downtime(const struct cs_sizing_service *service);
 
 /* A question that has one of a few outcomes in each case. It begins zeroed. */
 struct cs_case_question {

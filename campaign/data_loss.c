@@ -1,58 +1,23 @@
 /* campaign/data_loss.c: see data_loss.h. */
 #include "campaign/data_loss.h"
 
-#include <string.h>
-
 #include "campaign/sizing.h"
 #include "campaign/split_brain.h"
 #include "models/actions/hazards.h"
+#include "models/actions/restores.h"
 #include "models/actions/strikes.h"
 #include "models/sql/data_places.h"
-
-#define MILLION 1e6
-
-/* The share of such faults that no repair brings the data back from. All are assumed, and listed in
- * docs/targets.md. */
-static double destroying_share(const struct cs_design *design, const struct cs_action_spec *fault)
-{
-    const double all = 1.0, hardware = 0.1, building = 0.01;
-    const double without_controller = 1.0 / 6.0; /* ControllerFailure in hazards.def */
-    const struct cs_infrastructure *infrastructure = &design->infrastructure;
-    if (fault->verb == CS_V_FAIL_DOMAIN) {
-        return infrastructure->domains[fault->domain].type == CS_DOMAIN_HOST ? hardware : building;
-    }
-    if (fault->verb == CS_V_FAIL_STORAGE && design->n_controllers == 0 &&
-        !infrastructure->mirror.present) {
-        return hardware * without_controller;
-    }
-    return fault->verb == CS_V_FAIL_DISK || fault->verb == CS_V_DAMAGE_DATABASE ? all : hardware;
-}
-
-/* Whether the process only switches machines off: a site's power failure, or a design's own process
- * that is named after a faulty update, for which a computer has no other fault. */
-static bool only_switches_off(const struct cs_hazard *hazard)
-{
-    const char *update = cs_hazard_kinds[CS_HZ_BAD_UPDATE].name;
-    return hazard->kind == CS_HZ_SITE_POWER || strncmp(hazard->name, update, strlen(update)) == 0;
-}
 
 /* The share of the process's failures that destroy a database of the target. */
 static double share_of(const struct cs_design *design, const struct cs_service_target *target,
                        const struct cs_hazard *hazard)
 {
     double most = 0.0;
-    for (const struct cs_action_spec *step = hazard->steps;
-         step < hazard->steps + hazard->n_strikes; step++) {
-        if (step->verb == CS_V_POWER_LOSS && only_switches_off(hazard)) {
-            continue;
-        }
-        for (int d = 0; d < design->sql.n_databases; d++) {
-            if (cs_target_covers(design, target, d) &&
-                cs_database_destroyed(design, d, step) != 0) {
-                double share = destroying_share(design, step) * (double)step->chance_ppm / MILLION;
-                most = share > most ? share : most;
-            }
-        }
+    for (int d = 0; d < design->sql.n_databases; d++) {
+        const double share = cs_target_covers(design, target, d)
+                                 ? cs_share_that_destroys(design, hazard, d)
+                                 : 0.0;
+        most = share > most ? share : most;
     }
     return most;
 }

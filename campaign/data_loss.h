@@ -8,7 +8,8 @@
 
 /* Frequencies are per year. */
 struct cs_loss_rate {
-    double restored; /* by a restore, forced failover or split brain, which a campaign counts too */
+    double
+        restored; /* by corruption, forced failover or split brain, which a campaign counts too */
     double destroyed; /* by the others */
     bool is_tested;   /* a failure with a rate is of the target's types, or destroys a database */
     bool is_unknown;  /* it destroys one, and the design doesn't say whether that has backups */

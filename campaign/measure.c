@@ -2,6 +2,7 @@
 #include "campaign/measure.h"
 
 #include "models/actions/hazards.h"
+#include "models/actions/restores.h"
 #include "models/design/auxiliary.h"
 #include "models/design/workstations.h"
 #include "models/sql/database.h"
@@ -571,9 +572,21 @@ static void see_refusal(struct cs_observer *o, const struct cs_record *r)
     }
 }
 
+/* Whether it is the restore after a failure that destroys what holds the database. Such losses are
+ * computed from their rates (data_loss.h). */
+static bool follows_destruction(const struct cs_observer *o, const struct cs_record *r)
+{
+    const int hazard = o->causes[r->seq];
+    return hazard < cs_world_hazards(o->w) && cs_same_text(r->what, CS_LOSS_BY_RESTORE) &&
+           cs_share_that_needs_restore(o->w->design, &o->w->design->hazards[hazard], false) > 0.0;
+}
+
 /* A database was restored, or replaced by a new one (a negative value). */
 static void see_loss(struct cs_observer *o, const struct cs_record *r)
 {
+    if (follows_destruction(o, r)) {
+        return;
+    }
     for (int s = 0; s < o->measures->n_services; s++) {
         const struct cs_service_target *target = o->measures->targets[s];
         for (int i = 0; target != NULL && i < target->n_databases; i++) {

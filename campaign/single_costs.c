@@ -7,6 +7,7 @@
 #include "campaign/engine.h"
 #include "models/actions/actions.h"
 #include "models/actions/hazards.h"
+#include "models/actions/restores.h"
 #include "models/actions/strikes.h"
 #include "models/run.h"
 #include "models/world.h"
@@ -115,10 +116,15 @@ static void fail_alone(struct finding *f, uint32_t hazard, cs_time repair)
     w->hazards[hazard].chance.drawn = (uint32_t)(f->run / RUNS) << 16;
     cs_because(&w->kernel, 0);
     cs_hazard_set(w, hazard, true);
+    /* A few runs can't show how often the databases are destroyed, so the line has the usual case.
+     */
+    w->hazards[hazard].destroys = cs_share_that_needs_restore(
+                                      w->design, &w->design->hazards[hazard], false) > 0.5;
     bool ends = cs_run_advance(w, FAILS_AT + repair, EVENTS_MOST) == CS_RUN_HORIZON;
     if (ends) {
         cs_hazard_end(w, hazard);
-        ends = cs_run_advance(w, FAILS_AT + repair + AFTER_REPAIR, EVENTS_MOST) == CS_RUN_HORIZON;
+        ends = cs_run_advance(w, FAILS_AT + repair + AFTER_REPAIR + cs_longest_restore(w->design),
+                              EVENTS_MOST) == CS_RUN_HORIZON;
     }
     for (size_t s = 0; s < f->services; s++) {
         f->lasts[s] = f->lasts[s] || !ends || f->engine->observer->services[s].out;

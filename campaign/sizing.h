@@ -381,6 +381,8 @@ struct cs_price {
     int64_t cents;        /* hundredths of the currency, of all that has a price */
     const char *text;     /* "EUR 6,000"; NULL: nothing has a price */
     const char *currency; /* of a sum with a text: "EUR", also for "€"; empty: none is named */
+    int bulk;             /* the sum of the sizes of the unpriced ones (study/advice/prices.h) */
+    int work;             /* changes without a price that must be set up, as monitoring must */
 };
 
 /* What a design needs beyond those that it is compared with. */

@@ -7,6 +7,7 @@
 #include "campaign/single_costs.h"
 #include "models/actions/actions.h"
 #include "models/actions/hazards.h"
+#include "models/actions/restores.h"
 #include "models/actions/strikes.h"
 #include "models/world.h"
 
@@ -31,10 +32,11 @@ struct asker {
     struct cs_states *states;
     struct cs_engine *engine;
     struct cs_tally *scrap;
-    struct cs_snapshot sound; /* the installation of the present draw, as years leave it */
-    struct cs_snapshot begin; /* the state that is asked about */
-    cs_nodes *owners;         /* by draw: which of MANY nodes have a role */
-    int n_recorders;          /* computers that are there for recording alone */
+    struct cs_snapshot sound;  /* the installation of the present draw, as years leave it */
+    struct cs_snapshot begin;  /* the state that is asked about */
+    struct cs_snapshot struck; /* the same with one more failure, just before a repair */
+    cs_nodes *owners;          /* by draw: which of MANY nodes have a role */
+    int n_recorders;           /* computers that are there for recording alone */
     uint32_t draws;
     cs_time recovers; /* observation time after a repair, or a failure that needs none */
     cs_time settles;  /* that of the last change */
@@ -341,6 +343,25 @@ static double stands_for(const struct asker *a, int failure, uint32_t draw)
 
 /* ---- Asking ---- */
 
+/* Both with and without destroyed databases, each for its share of the tries. */
+static void try_repair(struct asker *a, int failure, double tries, struct cs_state_costs *costs)
+{
+    struct cs_world *w = a->engine->w;
+    const int h = a->states->hazards[failure];
+    const double share = cs_share_that_needs_restore(w->design, &w->design->hazards[h], false);
+    if (share > 0.0 && share < 1.0) {
+        cs_snapshot_save(a->engine, &a->struck);
+        w->hazards[h].destroys = true;
+        change(a, failure, false);
+        add_costs(a, tries * share, costs);
+        cs_snapshot_restore(a->engine, &a->struck);
+        w->hazards[h].destroys = false;
+        tries *= 1.0 - share;
+    }
+    change(a, failure, false);
+    add_costs(a, tries, costs);
+}
+
 /* One more failure in the state, and a repair: that of whichever's turn it is. What is tried again
  * every hour is met by the repair at any moment of that hour: the draws are spread. */
 static void try_failure(struct asker *a, int state, int failure, uint32_t draw, double tries)
@@ -365,8 +386,7 @@ static void try_failure(struct asker *a, int state, int failure, uint32_t draw, 
     int with = states->with[state * states->n_lasting + failure];
     const struct cs_state *now = &states->all[with];
     int place = (int)(draw % (uint32_t)now->size);
-    change(a, now->failures[place], false);
-    add_costs(a, tries, &states->mended[with * CS_STATE_DEPTH + place]);
+    try_repair(a, now->failures[place], tries, &states->mended[with * CS_STATE_DEPTH + place]);
 }
 
 static void ask(struct asker *a, int state, uint32_t draw)
@@ -397,8 +417,8 @@ static cs_time longer(cs_time span, const struct cs_duration *duration)
     return most > span && most < CS_YEAR ? most : span;
 }
 
-/* Also until an operator has reacted, the slowest machine has booted and the slowest component has
- * started. */
+/* Also until an operator has reacted, the slowest machine has booted, the slowest component has
+ * started and the slowest database is restored. */
 static cs_time time_to_recover(const struct cs_design *design)
 {
     cs_time boot = 0, start = 0;
@@ -411,7 +431,8 @@ static cs_time time_to_recover(const struct cs_design *design)
     for (int c = 0; c < design->n_components; c++) {
         start = longer(start, &design->components[c].timings[CS_T_START_TIME]);
     }
-    const cs_time all = boot + start + (design->no_reaction ? 0 : longer(0, &design->reaction));
+    const cs_time all = boot + start + cs_longest_restore(design) +
+                        (design->no_reaction ? 0 : longer(0, &design->reaction));
     return all > CS_HOUR ? SETTLES + all : SETTLES;
 }
 
@@ -445,6 +466,7 @@ struct cs_states *cs_states_ask(struct cs_arena *arena, const struct cs_campaign
                       .draws = draws > enough ? draws : enough,
                       .recovers = time_to_recover(campaign->scenario->design)};
     a.begin = cs_snapshot_new(scratch, a.engine);
+    a.struck = cs_snapshot_new(scratch, a.engine);
     a.sound = cs_snapshot_new(scratch, a.engine);
     a.owners = CS_NEW_ARRAY(scratch, cs_nodes, a.draws);
     for (uint32_t draw = 0; campaign->scenario->design->n_nodes > MANY && draw < a.draws; draw++) {

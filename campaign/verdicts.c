@@ -175,9 +175,9 @@ enum cs_sizing_standing cs_target_standing(const struct cs_sizing_service *servi
     case CS_TARGET_UNDECIDED:
         return CS_STANDING_UNDECIDED;
     case CS_TARGET_UNCERTAIN:
-        return service->downtime_us.value > cs_allowed_downtime(service)
-                   ? CS_STANDING_MISSED
-                   : CS_STANDING_MET_UNCERTAIN;
+        return service->downtime_us.value > cs_allowed_downtime(service) ? CS_STANDING_MISSED
+               : service->target.chance < CS_LIKELY                      ? CS_STANDING_MET_UNLIKELY
+                                                    : CS_STANDING_MET_UNCERTAIN;
     case CS_TARGET_NONE:
     case CS_TARGET_RESULTS:
         break;
@@ -205,7 +205,8 @@ bool cs_wins_any_target(const struct cs_sizing_service *own, const struct cs_siz
 bool cs_wins_target(const struct cs_sizing_service *own, const struct cs_sizing_service *rival,
                     enum cs_sizing_target_kind kind)
 {
-    return cs_target_standing(rival, kind) == CS_STANDING_MISSED &&
+    const enum cs_sizing_standing lost = cs_target_standing(rival, kind);
+    return (lost == CS_STANDING_MISSED || lost == CS_STANDING_MET_UNLIKELY) &&
            !cs_is_missed_by_overlaps(rival, kind) &&
            (cs_is_met(cs_target_standing(own, kind)) || cs_is_missed_by_overlaps(own, kind));
 }

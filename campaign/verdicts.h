@@ -47,6 +47,7 @@ enum cs_sizing_standing {
     CS_STANDING_NONE, /* no such target */
     CS_STANDING_MET,
     CS_STANDING_MET_UNCERTAIN,
+    CS_STANDING_MET_UNLIKELY, /* most plausible cases miss it */
     CS_STANDING_UNDECIDED,
     CS_STANDING_MISSED
 };

@@ -116,7 +116,7 @@ const struct cs_command cs_command_assess = {
     .text = "Searches combinations of changes: settings, witness, controllers, paths, switches, "
             "mirrored storage, nodes, standbys and monitoring. The answer is the cheapest "
             "combination found that meets every target, as steps with the gain of each. Without "
-            "prices, it has the fewest purchases. Without targets, the steps are the most "
+            "prices, it has the smallest purchases. Without targets, the steps are the most "
             "effective ones. If a target is out of reach, the steps are those that come notably "
             "closer, and the result says what still misses. A limit for outages has a verdict for "
             "each type of failure.\n"

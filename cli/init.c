@@ -534,7 +534,8 @@ static const struct cs_option options[] = {
      "camera report of MilestonePSTools"},
     {"recording-servers", "N", "0 to 250 recording servers (default: 1)"},
     {"failover-recording-servers", "N",
-     "cold standbys, each for one recording server (default: 0)"},
+     "cold standbys, each for one recording server (default: 0, but 1 in the guide's template "
+     "without --standby-pool)"},
     {"standby-pool", "N",
      "cold standbys, each for any recording server without a hot standby (default: 0)"},
     {"failover-groups", NULL,

@@ -136,6 +136,9 @@ static void set_recording(struct cs_world *w, int i)
         cs_set_value(w, name, "Cameras", it->recorder.cameras, CS_PROV_GIVEN, file);
         set_given(w, name, "Area", it->recorder.area);
     }
+    if (it->recorder.has_second_copy) {
+        cs_set_value(w, name, "SecondCopy", 1, CS_PROV_GIVEN, file);
+    }
     if (it->recorder.edge_storage > 0) {
         cs_set_value(w, name, "EdgeStorage", it->recorder.edge_storage, CS_PROV_GIVEN, file);
     }

@@ -285,9 +285,10 @@ struct cs_hashes {
 
 /* A failure process. */
 struct cs_hazard_run {
-    bool active;  /* has struck and is not mended */
-    bool waiting; /* for a crew, since `struck_at` */
-    int turn;     /* Updates: the node that is next; 0: a round has not begun */
+    bool active;   /* has struck and is not mended */
+    bool waiting;  /* for a crew, since `struck_at` */
+    bool destroys; /* this time, so that databases must be restored after the repair */
+    int turn;      /* Updates: the node that is next; 0: a round has not begun */
     uint32_t strikes;
     cs_time struck_at;
     struct cs_stream every, repair, chance, reaction;

@@ -1,6 +1,7 @@
 /* oracle/expect.c: each form of expectation, decided as early as it can be. */
 #include "oracle/expect_private.h"
 
+#include "oracle/observed/faults.h"
 #include "oracle/observed/infrastructure.h"
 #include "oracle/observed/software.h"
 #include "sim/base/map.h"
@@ -9,16 +10,26 @@
 #include <string.h>
 
 /* In the order of the enum. */
-static const char *const form_names[FORMS] = {"within",         "at",
-                                              "always",         "never",
-                                              "at-end",         "event-exactly",
-                                              "event-at-least", "event-at-most",
-                                              "outage-at-most", "outage-at-least",
-                                              "target-outage",  "target-data-loss",
-                                              "verdict",        "property",
-                                              "loss-at-most",   "loss-at-least",
-                                              "failovers-exactly", "failovers-at-least",
-                                              "failovers-at-most", "missed"};
+static const char *const form_names[FORMS] = {"within",
+                                              "at",
+                                              "always",
+                                              "never",
+                                              "at-end",
+                                              "event-exactly",
+                                              "event-at-least",
+                                              "event-at-most",
+                                              "outage-at-most",
+                                              "outage-at-least",
+                                              "target-outage",
+                                              "target-data-loss",
+                                              "verdict",
+                                              "property",
+                                              "loss-at-most",
+                                              "loss-at-least",
+                                              "failovers-exactly",
+                                              "failovers-at-least",
+                                              "failovers-at-most",
+                                              "missed"};
 
 /* ---- setting up ---- */
 
@@ -501,6 +512,25 @@ static const char *loss_warning(const struct cs_expects *expects, const struct c
                : NULL;
 }
 
+/* Video storage that isn't repaired by the end is destroyed, as the disk of a database is. */
+static void see_lost_recordings(struct cs_expects *expects, struct cs_expect *it)
+{
+    const struct cs_observed *world = expects->world;
+    if (!cs_expect_is_loss(it) || it->who.type != CS_OW_CLIENT || it->who.index < 0 ||
+        !cs_expect_limits(expects, it, CS_AFTER_STORAGE)) {
+        return;
+    }
+    const struct cs_ow_ref in = world->things[CS_OW_CLIENT][it->who.index].in;
+    const struct cs_ow_fault *fault =
+        in.type != CS_OW_COMPONENT || world->components[in.index].has_second_copy
+            ? NULL
+            : cs_told_fault(world, (struct cs_faults){.thing = in, .what = "FailVideoStorage"});
+    if (fault != NULL) {
+        it->lost = (struct cs_lost_data){.everything = true, .seq = fault->record->seq};
+        it->longest = CS_TIME_MAX;
+    }
+}
+
 static void finish_target(struct cs_expects *expects, struct cs_expect *it)
 {
     const struct cs_record *target = it->record;
@@ -509,6 +539,8 @@ static void finish_target(struct cs_expects *expects, struct cs_expect *it)
     uint64_t seq = it->state_seq;
     if (is_of_outages(it)) {
         account_target(expects, it);
+        see_lost_recordings(expects, it);
+        seq = it->lost.everything ? it->lost.seq : seq;
         /* one that lasts may still become too long */
         open = it->out_since >= 0 || it->blame.is_unknown || it->blame.unexamined_from > 0;
         it->verdict->is_explained = it->verdict->is_explained || it->blame.is_unknown;

@@ -23,6 +23,14 @@ cs_time cs_edge_storage_of(const struct cs_story *story, const char *component)
     return number_of(story, component, "EdgeStorage", CS_TIME_MAX);
 }
 
+bool cs_loses_recordings(const struct cs_story *story, const struct cs_served *recording,
+                         const struct cs_outage *gap)
+{
+    return gap->root != NULL && cs_is_verb(gap->root->what, CS_V_FAIL_VIDEO_STORAGE) &&
+           cs_fault_stands(story, gap->root, story->horizon) &&
+           number_of(story, recording->told->container, "SecondCopy", 1) == 0;
+}
+
 int64_t cs_count_cameras(const struct cs_story *story, const struct cs_outages *outages,
                          const bool *chosen)
 {

@@ -20,4 +20,9 @@ bool cs_stops_cameras(const struct cs_story *story, const struct cs_record *root
 cs_time cs_video_lost(const struct cs_story *story, const struct cs_served *recording,
                       const struct cs_outage *gap);
 
+/* Whether the gap began with a failure of the video storage that isn't repaired by the end, and the
+ * recordings on it have no second copy. */
+bool cs_loses_recordings(const struct cs_story *story, const struct cs_served *recording,
+                         const struct cs_outage *gap);
+
 #endif

@@ -85,7 +85,8 @@ struct cs_runbook cs_runbook_of(struct cs_arena *arena, const struct cs_scenario
     struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
     struct cs_scenario staffed = *scenario;
     struct cs_action_spec *actions = CS_NEW_ARRAY(scratch, struct cs_action_spec,
-                                                  (size_t)scenario->n_actions + CS_TASKS);
+                                                  (size_t)scenario->n_actions +
+                                                      cs_count_operator_actions(scenario->design));
     for (int i = 0; i < scenario->n_actions; i++) {
         actions[i] = scenario->actions[i];
     }
@@ -103,7 +104,7 @@ struct cs_runbook cs_runbook_of(struct cs_arena *arena, const struct cs_scenario
            cs_kernel_next(&w->kernel, scenario->until, &event)) {
         const int task = event.cast == CS_CAST_ACTION ? (int)event.actor - staffed.first_task
                                                       : CS_NONE;
-        if (task >= 0 && cs_has_task(tasks, (enum cs_task_id)task)) {
+        if (task >= 0 && task < CS_TASKS && cs_has_task(tasks, (enum cs_task_id)task)) {
             note_steps(w, (enum cs_task_id)task, &runbook);
         }
         cs_world_step(w, &event);

@@ -72,7 +72,8 @@ struct cs_simulator *cs_simulator_new(struct cs_arena *arena, const struct cs_sc
                                       size_t room)
 {
     struct cs_simulator *simulator = CS_NEW(arena, struct cs_simulator);
-    simulator->actions = CS_NEW_ARRAY(arena, struct cs_action_spec, room + CS_TASKS);
+    simulator->actions = CS_NEW_ARRAY(arena, struct cs_action_spec,
+                                      room + cs_count_operator_actions(scenario->design));
     for (size_t i = 0; i < room; i++) {
         simulator->actions[i] = cs_no_action();
         simulator->actions[i].id = cs_injected_id(arena, i);
@@ -156,6 +157,13 @@ void cs_simulator_staff(struct cs_simulator *simulator, cs_time reaction)
 {
     cs_because(&simulator->world->kernel, 0);
     cs_tasks_begin(simulator->world, reaction);
+}
+
+void cs_simulator_lose_data(struct cs_simulator *simulator, const struct cs_hazard *hazard,
+                            enum cs_data_fate fate)
+{
+    cs_because(&simulator->world->kernel, 0);
+    cs_restores_begin(simulator->world, hazard, fate);
 }
 
 void cs_simulator_start_roles(struct cs_simulator *simulator)

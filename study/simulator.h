@@ -5,6 +5,7 @@
 #define CS_STUDY_SIMULATOR_H
 
 #include "campaign/measure.h"
+#include "models/actions/restores.h"
 #include "study/variant.h"
 
 /* The outages of one service so far; microseconds. */
@@ -39,6 +40,10 @@ void cs_simulator_inject(struct cs_simulator *simulator, struct cs_injection inj
 /* From now on in this run, an operator does what vocabulary/runbook.def lists, always after this
  * reaction time. CS_NEVER: as in a design whose "OperatorReaction" is "never". */
 void cs_simulator_staff(struct cs_simulator *simulator, cs_time reaction);
+
+/* Just before the repair of a failure with the steps of `hazard`: its databases meet that fate. */
+void cs_simulator_lose_data(struct cs_simulator *simulator, const struct cs_hazard *hazard,
+                            enum cs_data_fate fate);
 
 /* That operator starts the roles that are Failed, as after a repair in a campaign. */
 void cs_simulator_start_roles(struct cs_simulator *simulator);

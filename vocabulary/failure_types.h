@@ -19,6 +19,14 @@ enum cs_failure_type {
     CS_AFTER_TYPES
 };
 
+/* What a failure has done to the databases that it can destroy. */
+enum cs_data_fate {
+    CS_DATA_INTACT,
+    CS_DATA_RESTORED, /* those that have backups are lost, and restored; the others count as intact
+                       */
+    CS_DATA_WORST     /* all are lost, and only those whose backups survive are restored */
+};
+
 /* What a type is called in designs ("Storage"), traces ("storage") and text ("storage failure");
  * these three are NULL for CS_AFTER_OTHER. */
 struct cs_failure_type_names {

@@ -294,7 +294,8 @@ static void complete(struct cs_first *first)
         first->recorders = first->complete ? 2 : first->roles == CS_FIRST_XPROTECT ? 1 : 0;
     }
     if (first->failover_recorders == CS_FIRST_UNSAID) {
-        first->failover_recorders = first->complete && first->recorders > 0 ? 1 : 0;
+        first->has_usual_standby = first->complete && first->recorders > 0;
+        first->failover_recorders = first->has_usual_standby;
     }
     if (first->complete && cs_first_has_storage(first)) {
         first->storage = CS_FIRST_ISCSI;
@@ -346,8 +347,11 @@ static const char *take_recorders_later(struct cs_arena *arena, struct cs_first 
 static const char *take_pool(struct cs_arena *arena, struct cs_first *first, const char *answer)
 {
     struct cs_first tried = *first;
-    int most = CS_FIRST_FAILOVER_RECORDERS - first->failover_recorders - first->hot_standbys;
-    const char *wrong = cs_first_count(arena, 0, most, answer, &tried.pool);
+    const int reserved = first->has_usual_standby ? 0 : first->failover_recorders;
+    const char *wrong = cs_first_count(arena, 0,
+                                       CS_FIRST_FAILOVER_RECORDERS - reserved - first->hot_standbys,
+                                       answer, &tried.pool);
+    tried.failover_recorders = tried.pool > 0 ? reserved : first->failover_recorders;
     if (wrong == NULL && tried.pool > 0 && tried.recorders == 0) {
         return "a pool requires a recording server: choose --template xprotect with at least one";
     }

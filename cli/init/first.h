@@ -50,11 +50,12 @@ struct cs_first {
     bool pair;               /* the two nodes are no cluster, but run Management Server Failover */
     const char *sql_version; /* NULL: one that runs on the version of Windows Server */
     int recorders, failover_recorders;
-    bool has_table;       /* that will replace them */
-    int pool;             /* further failover recording servers, each for any recording server */
-    int hot_standbys;     /* the first so many recording servers have one */
-    bool failover_groups; /* the pool is one failover group for each place */
-    int camera_count;     /* in all; 0: not given */
+    bool has_usual_standby; /* the guide's, which a pool replaces */
+    bool has_table;         /* that will replace them */
+    int pool;               /* further failover recording servers, each for any recording server */
+    int hot_standbys;       /* the first so many recording servers have one */
+    bool failover_groups;   /* the pool is one failover group for each place */
+    int camera_count;       /* in all; 0: not given */
     const char *edge_storage; /* a duration; NULL: none */
     bool mobile, cameras;
     int storage;     /* enum cs_first_storage */

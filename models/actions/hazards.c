@@ -607,7 +607,7 @@ const struct cs_scenario *cs_scenario_with_hazards(struct cs_arena *arena,
         total += d->hazards[h].n_strikes + d->hazards[h].n_repairs;
     }
     struct cs_action_spec *all = CS_NEW_ARRAY(arena, struct cs_action_spec,
-                                              (size_t)total + CS_TASKS);
+                                              (size_t)total + cs_count_operator_actions(d));
     if (scenario->n_actions > 0) {
         memcpy(all, scenario->actions, (size_t)scenario->n_actions * sizeof *all);
     }

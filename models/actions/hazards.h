@@ -128,7 +128,11 @@ int cs_hazard_kind(const struct cs_hazard *hazard);
  * or the design's. */
 const char *cs_hazard_title(struct cs_arena *arena, const struct cs_hazard *hazard);
 
-/* The same without what it strikes, "server hardware failure". */
+/* What such a fault (cs_takes_redundant_parts) strikes, with the parts that it takes: "Public, all
+ * switches at once". `part` may be NULL. The text is the arena's or constant. */
+const char *cs_with_redundant_parts(struct cs_arena *arena, const char *part, enum cs_verb_id verb);
+
+/* The title of cs_hazard_title without what it strikes, "server hardware failure". */
 const char *cs_hazard_kind_title(const struct cs_hazard *hazard);
 
 /* The title that it shares with its counterparts in other architectures: that of its general kind,
@@ -140,6 +144,10 @@ const char *cs_hazard_general_title(struct cs_arena *arena, const struct cs_desi
 
 /* Whether the node or computer that the action names is a virtual machine on a described host. */
 bool cs_is_on_host(const struct cs_design *design, const struct cs_action_spec *action);
+
+/* Whether the fault takes all of some redundant parts at once: the switches of a network, the
+ * adapters of a team, the routes of a link, or the arrays of a mirror. */
+bool cs_takes_redundant_parts(const struct cs_design *design, const struct cs_action_spec *fault);
 
 /* The nodes in a fault domain, as designed. */
 cs_nodes cs_nodes_in_domain(const struct cs_design *design, int domain);

@@ -105,6 +105,19 @@ void cs_hazards_add_adapters(struct cs_hazard_maker *m, int kind)
 
 /* ---- Common causes ---- */
 
+bool cs_takes_redundant_parts(const struct cs_design *design, const struct cs_action_spec *fault)
+{
+    if (fault->verb == CS_V_FAIL_NETWORK || fault->verb == CS_V_PULL_CABLE) {
+        return fault->network != CS_NONE && is_teamed(design, fault->network);
+    }
+    if (fault->verb == CS_V_CUT_LINK) {
+        return fault->to_domain != CS_NONE &&
+               cs_link_routes(design, fault->domain, fault->to_domain) > 1;
+    }
+    return (fault->verb == CS_V_FAIL_STORAGE || fault->verb == CS_V_FAIL_DISK) &&
+           design->infrastructure.mirror.present;
+}
+
 static void make_common_cause(const struct cs_hazard_maker *m, struct cs_hazard *hazard)
 {
     hazard->stream = cs_arena_printf(m->arena, "common cause of %s", hazard->name);
@@ -151,11 +164,7 @@ void cs_hazards_apply_redundancy(const struct cs_hazard_maker *m)
     for (struct cs_hazard *hazard = m->hazards; hazard < m->hazards + m->count; hazard++) {
         const int kind = hazard->kind;
         const struct cs_action_spec *step = hazard->steps;
-        bool of_network = kind == CS_HZ_NETWORK_FAILURE || kind == CS_HZ_INTERFACE_FAILURE;
-        if ((of_network && is_teamed(m->design, step->network)) ||
-            (kind == CS_HZ_LINK_FAILURE &&
-             cs_link_routes(m->design, step->domain, step->to_domain) > 1) ||
-            (kind == CS_HZ_STORAGE_FAILURE && is_mirrored)) {
+        if (kind != CS_HZ_DISK_FAILURE && cs_takes_redundant_parts(m->design, step)) {
             make_common_cause(m, hazard);
         } else if (kind == CS_HZ_SWITCH_FAILURE || kind == CS_HZ_ADAPTER_FAILURE) {
             hazard->stream = name_without_team(m, step);

@@ -96,10 +96,22 @@ int cs_hazard_kind(const struct cs_hazard *hazard)
     return name_of(hazard).kind;
 }
 
+const char *cs_with_redundant_parts(struct cs_arena *arena, const char *part, enum cs_verb_id verb)
+{
+    const char *all = verb == CS_V_FAIL_NETWORK ? "all switches at once"
+                      : verb == CS_V_PULL_CABLE ? "all adapters at once"
+                      : verb == CS_V_CUT_LINK   ? "both routes at once"
+                                                : "both arrays at once";
+    return part == NULL ? all : cs_arena_printf(arena, "%s, %s", part, all);
+}
+
 const char *cs_hazard_title(struct cs_arena *arena, const struct cs_hazard *hazard)
 {
     const char *title = cs_hazard_kind_title(hazard);
-    const char *part = name_of(hazard).part;
+    const char *part = hazard->is_common_cause
+                           ? cs_with_redundant_parts(arena, name_of(hazard).part,
+                                                     hazard->steps->verb)
+                           : name_of(hazard).part;
     return part == NULL ? title : cs_arena_printf(arena, "%s (%s)", title, part);
 }
 
@@ -114,7 +126,8 @@ const char *cs_hazard_general_title(struct cs_arena *arena, const struct cs_desi
 {
     const char *service = cs_hazard_service(design, hazard);
     if (hazard->kind == CS_NONE || hazard->target == NULL) {
-        return cs_hazard_title(arena, hazard);
+        return hazard->is_common_cause ? cs_hazard_kind_title(hazard)
+                                       : cs_hazard_title(arena, hazard);
     }
     return cs_arena_printf(arena, "%s (%s)",
                            cs_hazard_kinds[cs_hazard_general_kind(design, hazard)].title,

@@ -3,6 +3,7 @@
 
 #include "models/actions/actions.h"
 #include "models/actions/hazards.h"
+#include "models/actions/restores.h"
 #include "models/cluster/group.h"
 #include "models/cluster/network.h"
 #include "models/cluster/resource.h"
@@ -326,14 +327,20 @@ cs_task_set cs_tasks_since(const struct cs_world *w, cs_time since)
 
 /* ---- The beginning ---- */
 
+size_t cs_count_operator_actions(const struct cs_design *design)
+{
+    return CS_TASKS + (size_t)cs_count_restore_actions(design);
+}
+
 void cs_tasks_add(struct cs_scenario *scenario, struct cs_action_spec *actions, int at)
 {
     for (enum cs_task_id task = 0; task < CS_TASKS; task++) {
         actions[at + (int)task] = action_of(task);
     }
+    cs_restores_add(scenario->design, actions + at + CS_TASKS);
     scenario->actions = actions;
     scenario->first_task = at;
-    scenario->n_actions = at + CS_TASKS;
+    scenario->n_actions = at + (int)cs_count_operator_actions(scenario->design);
 }
 
 void cs_tasks_reset(struct cs_world *w, uint64_t seed, uint32_t replication)

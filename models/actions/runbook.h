@@ -6,7 +6,10 @@
 
 #include "models/state.h"
 
-/* Writes CS_TASKS actions from `at` on, and makes them the scenario's `first_task`. */
+/* The number of actions that cs_tasks_add writes: the tasks, then the restores of restores.h. */
+size_t cs_count_operator_actions(const struct cs_design *design);
+
+/* Writes them from `at` on, and makes that the scenario's `first_task`. */
 void cs_tasks_add(struct cs_scenario *scenario, struct cs_action_spec *actions, int at);
 
 /* At time 0. An operator is on call only in a scenario with hazards. */

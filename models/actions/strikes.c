@@ -3,6 +3,7 @@
 
 #include "models/actions/actions.h"
 #include "models/actions/hazards.h"
+#include "models/actions/restores.h"
 #include "models/actions/runbook.h"
 #include "models/actions/verbs.h"
 #include "models/cluster/takeover.h"
@@ -60,6 +61,16 @@ cs_time cs_hazard_repair(const struct cs_design *design, const struct cs_hazard 
         waits += cs_crew_wait(&design->crews[hazard->crew], hour * CS_HOUR + CS_HOUR / 2);
     }
     return cs_dist_mean(&hazard->repair.dist) + waits / (DAYS * 24);
+}
+
+cs_time cs_slowest_repair(const struct cs_design *design, const struct cs_hazard *hazard)
+{
+    cs_time wait = 0;
+    for (int hour = 0; hazard->crew != CS_NONE && hour < DAYS * 24; hour++) {
+        const cs_time own = cs_crew_wait(&design->crews[hazard->crew], hour * CS_HOUR);
+        wait = own > wait ? own : wait;
+    }
+    return cs_dist_slowest(&hazard->repair.dist) + wait;
 }
 
 /* ---- A run ---- */
@@ -154,7 +165,7 @@ void cs_hazards_place(struct cs_world *w)
 
 /* ---- Steps ---- */
 
-static bool is_same_thing(const struct cs_action_spec *a, const struct cs_action_spec *b)
+bool cs_is_same_thing(const struct cs_action_spec *a, const struct cs_action_spec *b)
 {
     return a->node == b->node && a->to == b->to && a->computer == b->computer &&
            a->network == b->network && a->disk == b->disk && a->group == b->group &&
@@ -171,7 +182,7 @@ static bool is_spared(const struct cs_world *w, uint32_t h, const struct cs_acti
     const struct cs_hazard *hazard = &w->design->hazards[h];
     bool spared = false;
     for (int i = 0; i < hazard->n_strikes; i++) {
-        if (is_same_thing(&hazard->steps[i], repair)) {
+        if (cs_is_same_thing(&hazard->steps[i], repair)) {
             spared = w->actions[w->scenario->hazard_steps[h] + i].spared;
             if (!spared) {
                 break;
@@ -204,7 +215,7 @@ static int kept_back_by(const struct cs_world *w, uint32_t first, const struct c
         const struct cs_hazard *other = &w->design->hazards[k];
         for (int i = 0; i < other->n_repairs; i++) {
             const struct cs_action_spec *its = &other->steps[other->n_strikes + i];
-            if (its->verb == step->verb && is_same_thing(its, step) && !is_spared(w, k, its)) {
+            if (its->verb == step->verb && cs_is_same_thing(its, step) && !is_spared(w, k, its)) {
                 return (int)k;
             }
         }
@@ -217,7 +228,7 @@ static void renew_loss(struct cs_world *w, int h, const struct cs_action_spec *r
 {
     const struct cs_hazard *hazard = &w->design->hazards[h];
     for (int i = 0; i < hazard->n_strikes; i++) {
-        if (hazard->steps[i].verb == repair->verb && is_same_thing(&hazard->steps[i], repair)) {
+        if (hazard->steps[i].verb == repair->verb && cs_is_same_thing(&hazard->steps[i], repair)) {
             cs_action_again(w, (uint32_t)(w->scenario->hazard_steps[h] + i));
         }
     }
@@ -262,10 +273,18 @@ void cs_hazard_refused(struct cs_world *w, uint32_t action)
     }
 }
 
+static bool draw_destruction(struct cs_world *w, uint32_t h)
+{
+    enum { MILLION = 1000000 };
+    const double share = cs_share_that_needs_restore(w->design, &w->design->hazards[h], false);
+    return share > 0.0 && (double)cs_stream_below(&w->hazards[h].chance, MILLION) < share * MILLION;
+}
+
 /* The steps from `begin` up to but not `end`, each if chance wants it. */
 static void do_failures(struct cs_world *w, uint32_t h, int begin, int end)
 {
     uint32_t first = (uint32_t)w->scenario->hazard_steps[h];
+    w->hazards[h].destroys = draw_destruction(w, h);
     for (uint32_t i = (uint32_t)begin; i < (uint32_t)end; i++) {
         uint32_t chance = w->scenario->actions[first + i].chance_ppm;
         w->actions[first + i].spared = chance < 1000000 &&
@@ -316,6 +335,10 @@ static void do_repairs(struct cs_world *w, uint32_t h)
     for (uint32_t i = 0; i < (uint32_t)hazard->n_strikes; i++) {
         cs_unpost(&w->kernel, CS_CAST_ACTION, first + i, CS_ACTION_ON_DUE);
         any_spared = any_spared || w->actions[first + i].spared;
+    }
+    if (w->hazards[h].destroys && failure != 0) {
+        cs_because(&w->kernel, failure);
+        cs_restores_begin(w, hazard, CS_DATA_RESTORED);
     }
     for (int i = hazard->n_strikes; i < hazard->n_strikes + hazard->n_repairs; i++) {
         const struct cs_action_spec *step = &hazard->steps[i];

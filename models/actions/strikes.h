@@ -27,4 +27,10 @@ void cs_hazard_refused(struct cs_world *w, uint32_t action);
  * wait for a crew that is busy. */
 cs_time cs_hazard_repair(const struct cs_design *design, const struct cs_hazard *hazard);
 
+/* The same for the time that it hardly ever exceeds. */
+cs_time cs_slowest_repair(const struct cs_design *design, const struct cs_hazard *hazard);
+
+/* Whether two actions name the same parts, whatever they do to them. */
+bool cs_is_same_thing(const struct cs_action_spec *a, const struct cs_action_spec *b);
+
 #endif

@@ -160,7 +160,7 @@ struct cs_computer {
     int network; /* that it is on; CS_NONE when the design has no network with Role 3 */
     const char *address, *domain; /* NULL when not given */
     const char *full_name;        /* as of a node */
-    uint32_t address_number; /* of `address` */
+    uint32_t address_number;      /* of `address` */
     bool domain_controller, dns_server;
     struct cs_duration *timings;
 };
@@ -230,6 +230,7 @@ struct cs_recorder {
     int cameras;          /* 0 unless the installation `counts_cameras` */
     const char *area;     /* where its cameras are, for results; NULL: not given */
     int camera_site;      /* the site of its cameras, plus 1; 0: they are not placed (X113) */
+    bool has_second_copy; /* of its recordings, which survives the loss of its video storage */
     cs_time edge_storage; /* video that each of its cameras can hold itself; 0: none */
 };
 
@@ -621,27 +622,27 @@ enum cs_step_id {
 extern const struct cs_step cs_steps[CS_STEPS];
 
 enum cs_when {
-    CS_WHEN_AT,      /* at `delay` */
-    CS_WHEN_AFTER,   /* `delay` after action number `after` was performed */
+    CS_WHEN_AT,       /* at `delay` */
+    CS_WHEN_AFTER,    /* `delay` after action number `after` was performed */
     CS_WHEN_FINISHED, /* `delay` after action number `after` has finished (conditions.h) */
-    CS_WHEN_OBSERVED /* `delay` after the entity is seen in the state: the first time since the
-                        action before it in the list was performed, or since the start */
+    CS_WHEN_OBSERVED  /* `delay` after the entity is seen in the state: the first time since the
+                         action before it in the list was performed, or since the start */
 };
 
 struct cs_action_spec {
-    const char *id; /* given, or "a1", "a2", … by place; of a hazard: its name */
-    uint32_t line;  /* of the scenario's file, for messages; 0: it does not stand there */
+    const char *id;  /* given, or "a1", "a2", … by place; of a hazard: its name */
+    uint32_t line;   /* of the scenario's file, for messages; 0: it does not stand there */
     int repetitions; /* of actions in that file, up to this one: its place there is so much lower */
     enum cs_verb_id verb;
     enum cs_when when;
     cs_time delay;
     int after; /* AFTER, FINISHED: an action with a smaller or larger number, never in a circle */
     enum cs_part_id observed_kind; /* OBSERVED */
-    int observed;               /* its place in the design; not of a client … */
-    const char *observed_client; /* … which is named as in the trace, "client/Log in" */
-    const char *observed_state; /* a static name of a state */
-    int observed_owner;         /* groups: the node that must own it; CS_NONE: any */
-    union {                     /* the places of what it names (members.def); CS_NONE when absent */
+    int observed;                  /* its place in the design; not of a client … */
+    const char *observed_client;   /* … which is named as in the trace, "client/Log in" */
+    const char *observed_state;    /* a static name of a state */
+    int observed_owner;            /* groups: the node that must own it; CS_NONE: any */
+    union { /* the places of what it names (members.def); CS_NONE when absent */
         int references[CS_REFERENCES];
         struct {
 #define REFERENCE(id, name, field, part) int field;
@@ -704,11 +705,11 @@ struct cs_hazard {
     const char *entry;  /* the member of "Failures" that names it, and not just its kind; NULL */
     int kind;           /* enum cs_hazard_id; CS_NONE: the design's own */
     bool never;
-    bool is_common_cause; /* of redundant parts */
+    bool is_common_cause;      /* of redundant parts */
     struct cs_duration every;  /* from the start, or from the end of the repair, to the next */
     struct cs_duration repair; /* from the failure, or when a crew is free, until it is mended */
     struct cs_between every_between, repair_between;
-    int64_t doubt; /* "Doubt"; 0: none is given. See cs_hazard_between */
+    int64_t doubt;                      /* "Doubt"; 0: none is given. See cs_hazard_between */
     const struct cs_action_spec *steps; /* what happens: n_strikes, then n_repairs of them */
     int n_strikes, n_repairs;
     int crew;            /* place in the design's crews; CS_NONE: somebody is always free */

@@ -218,6 +218,24 @@ unsigned cs_database_destroyed(const struct cs_design *design, int database,
                : cs_place_destroyed(design, cs_database_place(design, database), action);
 }
 
+struct cs_lost_copies cs_data_destroyed(const struct cs_design *design, int database,
+                                        const struct cs_action_spec *steps, size_t count)
+{
+    struct cs_lost_copies lost = {0};
+    size_t power_losses = 0;
+    for (size_t i = 0; i < count; i++) {
+        power_losses += steps[i].verb == CS_V_POWER_LOSS;
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (steps[i].verb != CS_V_POWER_LOSS || power_losses == 1) {
+            lost.data |= cs_database_destroyed(design, database, &steps[i]);
+            lost.backups |= cs_place_destroyed(design, cs_backup_place(design, database),
+                                               &steps[i]);
+        }
+    }
+    return lost;
+}
+
 bool cs_destroyed_together(const struct cs_design *design, int database,
                            struct cs_data_place backups)
 {
@@ -295,18 +313,12 @@ struct cs_data_loss cs_data_loss_after(const struct cs_design *design,
                                        const struct cs_action_spec *steps, size_t count)
 {
     struct cs_data_loss loss = {0};
-    size_t power_losses = 0;
-    for (size_t i = 0; i < count; i++) {
-        power_losses += steps[i].verb == CS_V_POWER_LOSS;
-    }
     for (int d = 0; d < design->sql.n_databases; d++) {
-        unsigned data = 0, backups = 0;
-        for (size_t i = 0; cs_target_covers(design, target, d) && i < count; i++) {
-            if (steps[i].verb != CS_V_POWER_LOSS || power_losses == 1) {
-                data |= cs_database_destroyed(design, d, &steps[i]);
-                backups |= cs_place_destroyed(design, cs_backup_place(design, d), &steps[i]);
-            }
+        if (!cs_target_covers(design, target, d)) {
+            continue;
         }
+        const struct cs_lost_copies lost = cs_data_destroyed(design, d, steps, count);
+        const unsigned data = lost.data, backups = lost.backups;
         const struct cs_setting *interval = &design->sql.databases[d].props[CS_P_BACKUP_INTERVAL];
         if (data != CS_COPIES_ALL) {
             cs_time lag = data == 0 ? 0 : lag_after(design, d, steps, count);

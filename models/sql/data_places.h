@@ -35,6 +35,16 @@ unsigned cs_place_destroyed(const struct cs_design *design, struct cs_data_place
 unsigned cs_database_destroyed(const struct cs_design *design, int database,
                                const struct cs_action_spec *action);
 
+/* The copies of a database, and of its backups, that are lost. */
+struct cs_lost_copies {
+    unsigned data, backups;
+};
+
+/* The same for all steps of one failure. Several power losses at once are a failure of the power
+ * supply, which destroys nothing. */
+struct cs_lost_copies cs_data_destroyed(const struct cs_design *design, int database,
+                                        const struct cs_action_spec *steps, size_t count);
+
 /* Whether one fault can destroy both the database and backups in that place. */
 bool cs_destroyed_together(const struct cs_design *design, int database,
                            struct cs_data_place backups);
@@ -49,8 +59,7 @@ struct cs_data_loss {
     cs_time forced;  /* the part of `most` that a failover to an asynchronous replica loses */
 };
 
-/* What the steps of one failure lose of the target's databases. Several power losses at once are a
- * failure of the power supply, which destroys nothing. */
+/* What the steps of one failure lose of the target's databases. */
 struct cs_data_loss cs_data_loss_after(const struct cs_design *design,
                                        const struct cs_service_target *target,
                                        const struct cs_action_spec *steps, size_t count);

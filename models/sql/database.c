@@ -7,6 +7,7 @@
 
 #include "models/actions/actions.h"
 #include "models/actions/procedures.h"
+#include "models/actions/restores.h"
 #include "models/actions/runbook.h"
 #include "models/cluster/storage.h"
 #include "models/pair/pair.h"
@@ -319,6 +320,9 @@ static void look_at_files(struct cs_world *w, uint32_t d, int machine)
     if (cs_database_awaits_person(w, (int)d)) {
         cs_task_call(w, CS_TASK_RECOVER_DATABASE);
     }
+    if (state == CS_DB_SUSPECT) {
+        cs_restore_call(w, (int)d);
+    }
 }
 
 static void look_at_instance(struct cs_world *w, int instance)
@@ -597,7 +601,7 @@ bool cs_database_restored(struct cs_world *w, int database)
     if (run->state != CS_DB_RESTORING || !has_files(w, d) || !cs_backups_reached(w, database)) {
         return false;
     }
-    tell_loss(w, d, "since the last backup", run->lost);
+    tell_loss(w, d, CS_LOSS_BY_RESTORE, run->lost);
     set_content(w, d, (enum cs_content)run->restored_content, "the last backup");
     run->damaged = run->half_restored = false;
     tell_database(w, d, CS_DB_ON_RESTORED, 0);

@@ -15,11 +15,12 @@ struct cs_database_run {
     uint8_t state;   /* enum cs_database_states */
     uint8_t content; /* enum cs_content */
     bool damaged;
-    bool half_restored; /* a restore began and has not ended */
-    bool dirty;         /* was not closed with a checkpoint: redo and undo are due */
-    bool closing;       /* the instance is being stopped in order: a checkpoint is being taken */
-    bool log_full;      /* it refuses writes, as it does on a full disk */
-    bool log_is_held;   /* full, because a secondary replica lacks it (error 9002) */
+    bool awaits_restore; /* a failure has destroyed it: models/actions/restores.h */
+    bool half_restored;  /* a restore began and has not ended */
+    bool dirty;          /* was not closed with a checkpoint: redo and undo are due */
+    bool closing;        /* the instance is being stopped in order: a checkpoint is being taken */
+    bool log_full;       /* it refuses writes, as it does on a full disk */
+    bool log_is_held;    /* full, because a secondary replica lacks it (error 9002) */
     bool lacks_secondaries; /* fewer are synchronized than required (error 988) */
     bool refuses_access;    /* as the trace last told: see cs_database_refusal */
     int16_t own_disk;       /* cs_database_own_disk + 1 */

@@ -329,7 +329,7 @@ struct cs_ow_thing {
 struct cs_ow_instance {
     const char *name;
     int resource, computer, node; /* that it runs as, or on */
-    int network_name;       /* the resource by whose name it is known */
+    int network_name;             /* the resource by whose name it is known */
     const char *edition;
 };
 
@@ -340,10 +340,10 @@ struct cs_ow_database {
     cs_time since;
     uint64_t seq;
     struct cs_ow_set disks;
-    int local_to;  /* the node on whose own disk it lies; -1 = none */
+    int local_to;                 /* the node on whose own disk it lies; -1 = none */
     bool refuses_access, is_held; /* because of its secondaries: errors 988 and 9002 */
     bool is_inaccessible;         /* its Access is refused: for expectations, not for rules */
-    int backup_on; /* the computer that has its backups; -1 = not said */
+    int backup_on;                /* the computer that has its backups; -1 = not said */
     const char *content;
     cs_time content_since, restore_at;   /* the last restore began; -1 = none */
     cs_time backup_at;                   /* a backup ended that others followed; -1 = none */
@@ -362,6 +362,7 @@ struct cs_ow_component {
     int resource;               /* that it runs as; -1 = none */
     struct cs_ow_set databases;
     int camera_site;                    /* as a part of the infrastructure, plus 1; 0: none */
+    bool has_second_copy;               /* of its recordings */
     cs_time edge_storage;               /* of its cameras; 0: none */
     cs_time start_time, reconnect_time; /* at most */
 };
@@ -436,7 +437,7 @@ struct cs_observed {
     int witness; /* the resource that is the witness */
     int camera_network;
     cs_time given_for_resources, given_for_software; /* the sums of given_times.h */
-    struct cs_ow_fault *faults; /* in force */
+    struct cs_ow_fault *faults;                      /* in force */
     int fault_count, fault_room;
     uint64_t won_seq;       /* the last contest for the witness that was won */
     uint64_t disturbed_seq; /* the last fault, repair, action or change of a property */

@@ -346,6 +346,9 @@ void cs_observed_set(struct cs_observed *world, const struct cs_record *record)
         world->components[world->subject.index].edge_storage = record->value > 0 ? record->value
                                                                                  : 0;
     }
+    if (world->subject.type == CS_OW_COMPONENT && cs_same_text(record->what, "SecondCopy")) {
+        world->components[world->subject.index].has_second_copy = record->value > 0;
+    }
     if (props == NULL || prop == CS_OWP_COUNT || !record->has_value) {
         return;
     }

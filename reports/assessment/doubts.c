@@ -75,11 +75,12 @@ static const char *say_chances(const struct cs_assessment_summary *summary)
 void cs_select_doubts(struct cs_assessment_summary *summary)
 {
     const char *chances = say_chances(summary);
-    summary->robustness = chances == NULL
-                              ? say_ranges(summary)
-                              : cs_join(summary->words, chances, " ",
-                                        cs_say_measure(summary->words,
-                                                       summary->assessment->after.chances.measure));
+    const struct cs_sizing_guess *measure = summary->assessment->after.chances.measure;
+    summary->robustness = cs_unlikely_row(&summary->goals) != NULL
+                              ? cs_say_measure(summary->words, measure)
+                          : chances == NULL ? say_ranges(summary)
+                                            : cs_join(summary->words, chances, " ",
+                                                      cs_say_measure(summary->words, measure));
 }
 
 const struct cs_range_row *cs_assessment_range_rows(const struct cs_assessment_summary *summary,

@@ -25,7 +25,8 @@ size_t cs_count_goals(const struct cs_assessment *assessment,
 {
     size_t count = 0;
     for (size_t i = 0; i < assessment->n_goals; i++) {
-        count += combination->standings[i].result == result;
+        count += combination->standings[i].result == result &&
+                 !cs_is_probably_missed(&combination->standings[i]);
     }
     return count;
 }
@@ -48,12 +49,17 @@ bool cs_is_loss_unknown(const struct cs_goal_row *row, int side)
 
 /* ---- Order ---- */
 
+static int gravity_of(const struct cs_goal_standing *standing)
+{
+    return gravity(cs_is_probably_missed(standing) ? CS_TARGET_UNCERTAIN : standing->result);
+}
+
 /* Lower comes first. */
 static int place_of(const struct cs_assessment *assessment, const struct cs_goal_row *row)
 {
     enum { BASE = 8 };
     const int keys[] = {
-        -gravity(row->standings[CS_AFTER]->result), -gravity(row->standings[CS_BEFORE]->result),
+        -gravity_of(row->standings[CS_AFTER]), -gravity_of(row->standings[CS_BEFORE]),
         (int)cs_service_class_of(assessment->subjects[row->goal->subject].services[0]),
         (int)row->goal->kind};
     int place = 0;
@@ -126,7 +132,11 @@ static struct cs_goal_row row_of(const struct cs_assessment_summary *summary, si
         bool is_uncertain = is_yearly && standing->result == CS_TARGET_MET &&
                             subject->services[side]->target.result == CS_TARGET_UNCERTAIN;
         row.results[side] =
-            is_yearly
+            cs_is_probably_missed(standing)
+                ? CS_SAID(
+                      words, CS_T_ASSESS_RESULT_UNLIKELY, {"value", row.values[side]},
+                      {"cases", cs_say_cases(words, summary->designs[side]->chances.each[place])})
+            : is_yearly
                 ? cs_say_result(words, is_uncertain ? CS_TARGET_UNCERTAIN : standing->result,
                                 row.values[side])
                 : cs_say_single_result(words, &standing->all,

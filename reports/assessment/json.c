@@ -9,6 +9,7 @@
 #include "reports/document/review.h"
 #include "reports/document/summary.h"
 #include "reports/language/tasks.h"
+#include "reports/weak_points/summary.h"
 #include "sim/base/json_writer.h"
 
 /* Whole microseconds; null if it is no number. */
@@ -41,6 +42,7 @@ static void put_price(struct cs_text *out, const struct cs_price *price)
     cs_json_begin(out, "price", "{");
     cs_json_integer(out, "purchases", price->purchases);
     cs_json_integer(out, "unpriced", price->unpriced);
+    cs_json_integer(out, "work", price->work);
     cs_json_integer(out, "cents", price->cents);
     cs_json_text(out, "text", price->text);
     cs_text_puts(out, "}");
@@ -370,6 +372,7 @@ static void put_standings(struct cs_text *out, const struct cs_assessment *asses
         cs_json_begin(out, NULL, "{");
         put_standing(out, standing);
         put_number(out, "missesPerYear", standing->all.misses);
+        cs_weak_json_common(out, &standing->all.common);
         if (chances != NULL) {
             cs_json_chance(out, "chance", chances[i]);
         }

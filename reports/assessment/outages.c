@@ -19,6 +19,9 @@ const char *cs_say_worst(const struct cs_document *words, const struct cs_goal *
     static const enum cs_fixed_text ends[CS_RECOVERIES] = {
         CS_T_AT_LEAST, CS_T_WEAK_UNTIL_MANUAL, CS_T_UNTIL_ITS_REPAIR, CS_T_WEAK_UNTIL_NONE};
     const struct cs_weak_words weak = weak_words(words);
+    if (standing->loses_recordings) {
+        return cs_doc_fixed(words, CS_T_ASSESS_ALL_RECORDINGS);
+    }
     if (goal->types == 0 && standing->lasts) {
         return cs_doc_fixed(words, CS_T_ALL_DATA);
     }
@@ -184,6 +187,17 @@ const char *cs_say_missed_by(const struct cs_assessment_summary *summary,
                                           {"target", row->goal->text},
                                           {"count", cs_doc_number(words, all->n_missed_by)},
                                           {"title", row->standings[side]->missed_by[0]}));
+}
+
+const char *cs_say_common_causes(const struct cs_assessment_summary *summary)
+{
+    const struct cs_weak_words weak = weak_words(summary->words);
+    const char *text = NULL;
+    for (size_t i = 0; text == NULL && i < summary->goals.count; i++) {
+        const struct cs_goal_row *row = &summary->goals.list[i];
+        text = cs_weak_say_common(&weak, row->in_text, &row->standings[CS_AFTER]->all.common);
+    }
+    return text;
 }
 
 /* ---- Gains ---- */

@@ -26,11 +26,14 @@ static void add_targets(const struct cs_assessment_layout *layout)
                                        {"name", cs_doc_sentence(document, row->in_text)},
                                        {"target", row->target}));
         for (int side = 0; side < sides; side++) {
+            const struct cs_goal_standing *it = row->standings[side];
             cs_doc_add(document, cs_say_overall(layout->summary, row, side),
-                       cs_goal_ink(row->standings[side]->result, &row->standings[side]->all), 0);
+                       cs_is_probably_missed(it) ? CS_INK_DOUBT : cs_goal_ink(it->result, &it->all),
+                       0);
         }
     }
     cs_tell_optional(document, CS_INK_FAINT, document->is_screen ? rows->left_out : NULL);
+    cs_tell_optional(document, CS_INK_DOUBT, cs_say_common_causes(layout->summary));
 }
 
 static void add_changes(const struct cs_assessment_layout *layout)
@@ -87,12 +90,6 @@ void cs_assessment_add_overview(const struct cs_assessment_layout *layout)
     }
     if (summary->assessment->n_steps > 0) {
         add_changes(layout);
-    }
-    if (summary->assessment->reserve.setting != NULL) {
-        cs_doc_gap(document);
-        cs_doc_text(document, CS_INK_PLAIN,
-                    CS_SAID(document, CS_T_ASSESS_RESERVE,
-                            {"text", cs_say_reserve(document, summary->assessment->reserve)}));
     }
     if (summary->n_alternatives > 0 || has_other) {
         cs_doc_section(document, "alternatives", CS_T_ASSESS_ALTERNATIVES);

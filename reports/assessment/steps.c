@@ -57,10 +57,7 @@ const char *cs_say_met(const struct cs_assessment_summary *summary,
 {
     const struct cs_document *words = summary->words;
     const struct cs_assessment *assessment = summary->assessment;
-    size_t met = 0;
-    for (size_t g = 0; g < assessment->n_goals; g++) {
-        met += standings[g].result == CS_TARGET_MET;
-    }
+    const size_t met = cs_count_likely_met(standings, assessment->n_goals);
     return assessment->n_goals == 0
                ? ""
                : CS_SAID(words, CS_T_ASSESS_SOME_OF, {"count", cs_doc_number(words, met)},
@@ -192,11 +189,10 @@ bool cs_step_serves(const struct cs_assessment *assessment, size_t place, size_t
     const struct cs_goal *it = &assessment->goals[goal];
     const struct cs_goal_standing *from = &cs_step_reached(assessment, place)->standings[goal];
     const struct cs_goal_standing *to = &cs_step_reached(assessment, place + 1)->standings[goal];
-    bool any = from->result != CS_TARGET_MET && to->result == CS_TARGET_MET;
+    bool any = !cs_is_likely_met(from) && cs_is_likely_met(to);
     if (it->kind == CS_GOAL_AVAILABILITY) {
-        return any ||
-               (from->result != CS_TARGET_MET && !assessment->steps[place].is_same[it->subject] &&
-                to->value.value < from->value.value);
+        return any || (!cs_is_likely_met(from) && !assessment->steps[place].is_same[it->subject] &&
+                       to->value.value < from->value.value);
     }
     for (int type = 0; type < CS_AFTER_TYPES; type++) {
         any = any || cs_is_nearer(&from->after[type], &to->after[type]);

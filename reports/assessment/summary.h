@@ -178,6 +178,13 @@ const char *cs_say_overall(const struct cs_assessment_summary *summary,
 const char *cs_say_missed_by(const struct cs_assessment_summary *summary,
                              const struct cs_goal_row *row, int side);
 
+/* The first row whose target is probably missed with the changes, else without them; NULL. The
+ * headline has its chances. */
+const struct cs_goal_row *cs_unlikely_row(const struct cs_goal_rows *rows);
+
+/* Sentences on the first limit that common causes exceed with the changes; NULL: there is none. */
+const char *cs_say_common_causes(const struct cs_assessment_summary *summary);
+
 /* Sentences on what changes for such limits from one design to another; NULL: nothing notable.
  * `only_verdicts` is for screened designs, whose frequencies rest on too few runs. */
 const char *cs_say_single_gains(const struct cs_assessment_summary *summary,

@@ -1,4 +1,6 @@
 /* The headline of an assessment, and the sentences below it. */
+#include <math.h>
+
 #include "reports/assessment/summary.h"
 #include "reports/document/review.h"
 #include "study/architectures/result.h"
@@ -32,10 +34,14 @@ static const char *say(const struct cs_assessment_summary *summary, enum cs_fixe
     if (has_better_architecture(assessment)) {
         beyond = CS_SAID(words, CS_T_WAYS_OUT_OF_REACH, {"text", beyond});
     }
+    const size_t goal = (size_t)(row->goal - assessment->goals);
     return cs_doc_sentence(
         words,
-        CS_SAID(words, text, {"name", row->in_text}, {"target", cs_say_goal(words, row->goal)},
-                {"count", cs_doc_number(words, count)},
+        CS_SAID(words, text, {"name", row->in_text}, {"from", row->values[CS_BEFORE]},
+                {"to", row->values[CS_AFTER]},
+                {"before", cs_say_cases(words, fmax(assessment->before.chances.each[goal], 0.0))},
+                {"cases", cs_say_cases(words, fmax(assessment->after.chances.each[goal], 0.0))},
+                {"target", cs_say_goal(words, row->goal)}, {"count", cs_doc_number(words, count)},
                 {"total", cs_doc_number(words, cs_count_targets(assessment))},
                 {"exception", exception == NULL ? "" : exception}, {"beyond", beyond},
                 {"condition", cs_is_met_uncertainly(assessment)
@@ -60,6 +66,27 @@ static const struct cs_goal_row *lead_of(const struct cs_goal_rows *rows)
     return rows->list;
 }
 
+static size_t count_unlikely(const struct cs_goal_rows *rows, int side)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < rows->count; i++) {
+        count += cs_is_probably_missed(rows->list[i].standings[side]);
+    }
+    return count;
+}
+
+const struct cs_goal_row *cs_unlikely_row(const struct cs_goal_rows *rows)
+{
+    for (int side = CS_AFTER; side >= CS_BEFORE; side--) {
+        for (size_t i = 0; i < rows->count; i++) {
+            if (cs_is_probably_missed(rows->list[i].standings[side])) {
+                return &rows->list[i];
+            }
+        }
+    }
+    return NULL;
+}
+
 static const char *say_state(const struct cs_assessment_summary *summary,
                              const struct cs_goal_row *lead)
 {
@@ -68,10 +95,18 @@ static const char *say_state(const struct cs_assessment_summary *summary,
     size_t met = cs_count_goals(assessment, assessment->before.combination, CS_TARGET_MET);
     size_t missed = cs_count_goals(assessment, assessment->before.combination, CS_TARGET_MISSED);
     if (missed > 0 && assessment->n_goals > 1) {
-        return say(summary,
-                   missed == cs_count_targets(assessment) ? CS_T_ASSESS_MISSES_ALL
-                                                          : CS_T_ASSESS_MISSES_SOME,
-                   lead, missed);
+        const size_t unlikely = count_unlikely(&summary->goals, CS_BEFORE);
+        const char *text = say(summary,
+                               missed == cs_count_targets(assessment) ? CS_T_ASSESS_MISSES_ALL
+                                                                      : CS_T_ASSESS_MISSES_SOME,
+                               lead, missed);
+        return unlikely == 0 ? text
+                             : CS_SAID(summary->words, CS_T_ASSESS_AND_UNLIKELY, {"text", text},
+                                       {"count", cs_doc_number(summary->words, unlikely)});
+    }
+    const struct cs_goal_row *unlikely = cs_unlikely_row(&summary->goals);
+    if (result == CS_TARGET_MET && count_unlikely(&summary->goals, CS_BEFORE) > 0) {
+        return say(summary, CS_T_ASSESS_UNLIKELY, unlikely, 0);
     }
     enum cs_fixed_text text = result == CS_TARGET_MISSED           ? CS_T_ASSESS_MISSES
                               : result == CS_TARGET_UNDECIDED      ? CS_T_ASSESS_CLOSE
@@ -116,12 +151,49 @@ static const char *say_some_beyond(const struct cs_assessment_summary *summary)
                cs_count_goals(assessment, after, CS_TARGET_MISSED));
 }
 
+/* Of the targets beside the row's; NULL: there is nothing to add. */
+static const char *say_others(const struct cs_assessment_summary *summary,
+                              const struct cs_goal_row *row, bool names_changes)
+{
+    const struct cs_goal_rows *rows = &summary->goals;
+    size_t beyond = 0, reached = 0, met = 0;
+    for (const struct cs_goal_row *it = rows->list; it < rows->list + rows->count; it++) {
+        const struct cs_goal_standing *after = it->standings[CS_AFTER];
+        beyond += it != row && (after->result == CS_TARGET_MISSED || cs_is_probably_missed(after));
+        met += it != row && cs_is_likely_met(after);
+        reached += it != row && cs_is_likely_met(after) &&
+                   !cs_is_likely_met(it->standings[CS_BEFORE]);
+    }
+    return beyond > 0 ? say(summary, CS_T_ASSESS_OTHERS_BEYOND, row, beyond)
+           : reached > 0 && met + 1 == cs_count_targets(summary->assessment)
+               ? say(summary, names_changes ? CS_T_ASSESS_OTHERS_WITH : CS_T_ASSESS_OTHERS_THEN,
+                     row, met)
+               : NULL;
+}
+
+/* For a target that is probably missed, with or without the changes: its gain and its chances. */
+static const char *say_chance(const struct cs_assessment_summary *summary,
+                              const struct cs_goal_row *row)
+{
+    const bool stays = summary->assessment->n_steps == 0 ||
+                       cs_stays_the_same(summary->assessment, row->goal->subject);
+    const bool is_likely = cs_is_likely_met(row->standings[CS_AFTER]);
+    const char *text = say(
+        summary, stays && !is_likely ? CS_T_ASSESS_CHANCE_STAYS : CS_T_ASSESS_CHANCE_GROWS, row, 0);
+    text = cs_join(summary->words, text, " ",
+                   stays || is_likely ? NULL : say(summary, CS_T_ASSESS_STILL_UNLIKELY, row, 0));
+    return cs_join(summary->words, text, " ", say_others(summary, row, stays && !is_likely));
+}
+
 /* What the changes achieve; NULL: there is nothing to add. */
 static const char *say_answer(const struct cs_assessment_summary *summary,
                               const struct cs_goal_row *lead)
 {
     const struct cs_assessment *assessment = summary->assessment;
     bool is_one = assessment->n_goals == 1;
+    if (cs_unlikely_row(&summary->goals) != NULL) {
+        return say_chance(summary, cs_unlikely_row(&summary->goals));
+    }
     if (assessment->verdict == CS_ASSESS_OUT_OF_REACH) {
         return is_one ? say_one_beyond(summary) : say_some_beyond(summary);
     }

@@ -4,11 +4,10 @@
 
 enum cs_ink cs_standing_ink(enum cs_sizing_standing standing)
 {
-    static const enum cs_ink inks[] = {[CS_STANDING_NONE] = CS_INK_PLAIN,
-                                       [CS_STANDING_MET] = CS_INK_GOOD,
-                                       [CS_STANDING_MET_UNCERTAIN] = CS_INK_GOOD,
-                                       [CS_STANDING_UNDECIDED] = CS_INK_DOUBT,
-                                       [CS_STANDING_MISSED] = CS_INK_BAD};
+    static const enum cs_ink inks[] = {
+        [CS_STANDING_NONE] = CS_INK_PLAIN,         [CS_STANDING_MET] = CS_INK_GOOD,
+        [CS_STANDING_MET_UNCERTAIN] = CS_INK_GOOD, [CS_STANDING_MET_UNLIKELY] = CS_INK_DOUBT,
+        [CS_STANDING_UNDECIDED] = CS_INK_DOUBT,    [CS_STANDING_MISSED] = CS_INK_BAD};
     return inks[standing];
 }
 
@@ -140,6 +139,8 @@ const char *cs_say_standing(const struct cs_document *document,
         return cs_doc_fixed(document, CS_T_MET);
     case CS_STANDING_MET_UNCERTAIN:
         return cs_doc_fixed(document, CS_T_FRONT_IS_MET_IF);
+    case CS_STANDING_MET_UNLIKELY:
+        return cs_doc_fixed(document, CS_T_FRONT_IS_UNLIKELY);
     case CS_STANDING_UNDECIDED:
         return cs_doc_fixed(document,
                             !cs_is_untested(judged, kind) ? CS_T_TARGET_OPEN

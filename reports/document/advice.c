@@ -4,18 +4,20 @@
 #include "reports/language/numbers.h"
 
 const char *cs_say_cost(struct cs_arena *arena, const struct cs_language *language,
-                        const char *amount, int purchases, int unpriced)
+                        const char *amount, int purchases, int unpriced, bool has_work)
 {
-    if (amount != NULL && unpriced == 0) {
-        return amount;
+    if (amount == NULL && purchases == 0) {
+        return language->texts[has_work ? CS_T_ADVICE_ONLY_WORK : CS_T_ADVICE_NO_PURCHASE];
     }
-    return CS_FILLED(
-        arena, language,
-        amount != NULL  ? CS_T_ASSESS_PARTLY_PRICED
-        : purchases > 0 ? CS_T_ASSESS_PURCHASES
-                        : CS_T_ADVICE_NO_PURCHASE,
-        {"price", amount},
-        {"count", cs_say_whole(arena, (uint64_t)(amount != NULL ? unpriced : purchases))});
+    const char *cost =
+        amount != NULL && unpriced == 0
+            ? amount
+            : CS_FILLED(arena, language,
+                        amount != NULL ? CS_T_ASSESS_PARTLY_PRICED : CS_T_ASSESS_PURCHASES,
+                        {"price", amount},
+                        {"count",
+                         cs_say_whole(arena, (uint64_t)(amount != NULL ? unpriced : purchases))});
+    return has_work ? CS_FILLED(arena, language, CS_T_ADVICE_AND_WORK, {"cost", cost}) : cost;
 }
 
 const char *cs_advice_cost(struct cs_arena *arena, const struct cs_language *language,
@@ -23,7 +25,8 @@ const char *cs_advice_cost(struct cs_arena *arena, const struct cs_language *lan
 {
     return advice->kind == CS_ADVICE_NOT_SIMULATED && advice->price == NULL && advice->purchases > 0
                ? language->texts[CS_T_ADVICE_NOT_PRICED]
-               : cs_say_cost(arena, language, advice->price, advice->purchases, 0);
+               : cs_say_cost(arena, language, advice->price, advice->purchases, 0,
+                             advice->is_work && advice->price == NULL);
 }
 
 const char *cs_advice_with_cost(struct cs_arena *arena, const struct cs_language *language,

@@ -11,7 +11,7 @@ struct cs_language;
 /* "EUR 6,000", "EUR 6,000 + 1 unpriced"; without an `amount` (NULL) "2 purchases" or "no purchase".
  * The texts are the arena's. */
 const char *cs_say_cost(struct cs_arena *arena, const struct cs_language *language,
-                        const char *amount, int purchases, int unpriced);
+                        const char *amount, int purchases, int unpriced, bool has_work);
 /* The same for `advice`. Purchases are counted only for a change that was simulated. */
 const char *cs_advice_cost(struct cs_arena *arena, const struct cs_language *language,
                            const struct cs_advice *advice);

@@ -70,6 +70,7 @@ struct gaps {
     size_t count, bare; /* outages; those of cameras without a card */
     size_t powerless;   /* … and of cameras in a site without power */
     cs_time lost;       /* the most of any one that has a card */
+    bool destroys;      /* a video storage stays failed, and its recordings have no second copy */
     cs_time capacity;   /* the least among the outages that last; 0: none does */
 };
 
@@ -82,6 +83,7 @@ static void add_gaps(const struct cs_story *story, const struct cs_served *recor
         const struct cs_outage *it = &recording->outages[i];
         bool is_powerless = card > 0 && cs_stops_cameras(story, it->root);
         cs_time lost = cs_video_lost(story, recording, it);
+        gaps->destroys = gaps->destroys || cs_loses_recordings(story, recording, it);
         gaps->count++;
         gaps->bare += card == 0;
         gaps->powerless += is_powerless;
@@ -103,6 +105,7 @@ static const char *edge_text(const struct cs_story *story, const struct gaps *ga
                   : gaps->lost > 0                              ? CS_T_EDGE_FALLS_SHORT
                   : gaps->bare > 0                              ? CS_T_EDGE_SOME
                   : gaps->capacity > 0                          ? CS_T_EDGE_HOLDS
+                  : gaps->destroys                              ? CS_T_EDGE_FILLS_GAP
                                                                 : CS_T_EDGE_FILLS,
                   {"span", cs_span_text(story, gaps->lost > 0 ? gaps->lost : gaps->capacity)});
 }
@@ -143,6 +146,7 @@ struct cs_camera_loss cs_camera_loss_find(const struct cs_story *story,
                                    {"cameras", count_text(story, outages, unrecorded, true)}));
     }
     add_sentence(&text, edge_text(story, &gaps));
+    add_sentence(&text, gaps.destroys ? story->language->texts[CS_T_RECORDINGS_LOST] : NULL);
     loss.text = text.length == 0 ? NULL : cs_text_keep(story->arena, &text);
     return loss;
 }

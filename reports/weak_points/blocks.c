@@ -36,6 +36,7 @@ void cs_weak_add_verdict(const struct cs_weak_layout *layout)
                      layout->paper == NULL ? layout->summary->fails_check : NULL);
     cs_weak_add_text(layout, CS_INK_BAD, layout->summary->always_out);
     cs_doc_text(layout->document, inks[layout->summary->points->verdict], layout->summary->targets);
+    cs_weak_add_text(layout, CS_INK_DOUBT, layout->summary->common_causes);
     cs_weak_add_text(layout, CS_INK_DOUBT, layout->summary->data_at_risk);
 }
 

@@ -235,6 +235,15 @@ static void put_changes(struct cs_text *out, const struct cs_weak_summary *summa
 static const char *const verdicts[] = {
     [CS_TARGET_NONE] = "no targets", [CS_TARGET_MET] = "met", [CS_TARGET_MISSED] = "missed"};
 
+void cs_weak_json_common(struct cs_text *out, const struct cs_common_excess *common)
+{
+    cs_json_begin(out, "commonCauses", "{");
+    cs_json_count(out, "count", common->count);
+    cs_json_text(out, "main", common->title);
+    put_real(out, "exceededPerYear", common->per_year, true);
+    cs_text_puts(out, "}");
+}
+
 static void put_verdict(struct cs_text *out, const struct cs_weak_subject *subject,
                         const struct cs_weak_judgement *it)
 {
@@ -254,6 +263,7 @@ static void put_verdict(struct cs_text *out, const struct cs_weak_subject *subje
     cs_json_count(out, "missedBy", verdict->n_missed_by);
     put_real(out, "missedPerYear", verdict->misses, it->frequency != NULL);
     cs_json_text(out, "frequency", it->frequency);
+    cs_weak_json_common(out, &verdict->common);
     cs_json_text(out, "failure", verdict->failure == NULL ? NULL : verdict->failure->name);
     put_real(out, "finding", it->row == NULL ? 0 : (double)it->row->finding->number,
              it->row != NULL);
@@ -284,6 +294,7 @@ static void put_summary(struct cs_text *out, const struct cs_weak_summary *summa
     cs_json_text(out, "sentence", summary->sentence);
     cs_json_text(out, "verdict", verdicts[summary->points->verdict]);
     cs_json_text(out, "targets", summary->targets);
+    cs_json_text(out, "commonCauses", summary->common_causes);
     cs_json_begin(out, "lists", "[");
     for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {
         const struct cs_weak_list *list = &summary->lists[kind];
@@ -356,6 +367,7 @@ static void put_failures(struct cs_text *out, const struct cs_weak_points *point
         cs_json_text(out, "type", type_name(failure->after));
         cs_json_text(out, "group", failure->group);
         cs_json_flag(out, "planned", failure->planned);
+        cs_json_flag(out, "commonCause", failure->is_common_cause);
         cs_json_count(out, "standsFor", failure->stands_for);
         put_real(out, "perYear", failure->per_year, failure->per_year > 0);
         cs_json_text(out, "recovery",

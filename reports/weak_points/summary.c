@@ -476,7 +476,10 @@ static void select_headline(struct cs_weak_summary *summary)
     summary->sentence = cs_arena_printf(words->arena, "%s %s", summary->rows[0].impact,
                                         summary->rows[0].reason);
     if (worst->kind == CS_WEAK_SINGLE) {
-        summary->headline = CS_WEAK_SAY(words, CS_T_WEAK_WORST_SINGLE,
+        summary->headline = CS_WEAK_SAY(words,
+                                        worst->steps->failure->is_common_cause
+                                            ? CS_T_WEAK_WORST_COMMON
+                                            : CS_T_WEAK_WORST_SINGLE,
                                         {"title", summary->rows[0].label});
         return;
     }
@@ -507,6 +510,12 @@ static const char *say_unstored(const struct cs_weak_words *words, const struct 
 
 const char *cs_weak_say_loss(const struct cs_weak_words *words, const struct cs_weak_loss *loss)
 {
+    if (loss->loses_recordings) {
+        const char *const *texts = words->language->texts;
+        return loss->has_gap ? cs_arena_printf(words->arena, "%s %s", say_unstored(words, loss),
+                                               texts[CS_T_RECORDINGS_LOST])
+                             : texts[CS_T_WEAK_RECORDINGS_LOST];
+    }
     if (loss->unstored != NULL || !loss->is_missed) {
         return say_unstored(words, loss);
     }
@@ -619,6 +628,46 @@ static void select_data_at_risk(struct cs_weak_summary *summary)
                                                      &summary->points->data_at_risk);
 }
 
+const char *cs_weak_say_common(const struct cs_weak_words *words, const char *name,
+                               const struct cs_common_excess *common)
+{
+    return common->count == 0
+               ? NULL
+               : CS_WEAK_SAY(
+                     words,
+                     common->per_year > 0 ? CS_T_WEAK_COMMON_CAUSE : CS_T_WEAK_COMMON_UNRATED,
+                     {"name", name}, {"title", common->title},
+                     {"count", cs_say_whole(words->arena, common->count)},
+                     {"frequency",
+                      common->per_year > 0 ? cs_weak_frequency(words, common->per_year) : ""});
+}
+
+static void add_common(struct cs_common_excess *sum, const struct cs_common_excess *more)
+{
+    sum->title = sum->count == 0 || more->most > sum->most ? more->title : sum->title;
+    sum->most = more->most > sum->most ? more->most : sum->most;
+    sum->per_year += more->per_year;
+    sum->count += more->count;
+}
+
+/* Of the first subject whose limit a common cause exceeds. */
+static void select_common_causes(struct cs_weak_summary *summary)
+{
+    const struct cs_weak_points *points = summary->points;
+    for (size_t i = 0; summary->common_causes == NULL && i < points->n_subjects; i++) {
+        struct cs_common_excess sum = {0};
+        for (int type = 0; type < CS_AFTER_TYPES; type++) {
+            add_common(&sum, &points->subjects[i].verdicts[type].common);
+        }
+        summary->common_causes = cs_weak_say_common(&summary->words, points->subjects[i].short_name,
+                                                    &sum);
+    }
+    for (size_t i = 0; summary->common_causes == NULL && i < points->n_losses; i++) {
+        summary->common_causes = cs_weak_say_common(&summary->words, points->losses[i].name,
+                                                    &points->losses[i].common);
+    }
+}
+
 static void select_errors(struct cs_weak_summary *summary)
 {
     size_t count = summary->report->n_errors;
@@ -709,6 +758,7 @@ const struct cs_weak_summary *cs_weak_summary_make(struct cs_arena *arena,
     select_changes(summary);
     select_basis(summary);
     select_targets(summary);
+    select_common_causes(summary);
     select_data_at_risk(summary);
     select_always_out(summary);
     select_errors(summary);

@@ -118,14 +118,15 @@ struct cs_weak_summary {
     struct cs_weak_words words;
     const struct cs_weak_report *report;
     const struct cs_weak_points *points;
-    const char *title;        /* of a report */
-    const char *headline;     /* no full stop */
-    const char *sentence;     /* below it; may be "" */
-    const char *partial;      /* what is missing; NULL: nothing */
-    const char *always_out;   /* services that never work, and are in no list; NULL: none */
-    const char *data_at_risk; /* a sentence; NULL: there is none, or it has a target */
-    const char *fails_check;  /* NULL: the design has no errors */
-    const char *targets;      /* the verdict in words, with the targets that were not checked */
+    const char *title;         /* of a report */
+    const char *headline;      /* no full stop */
+    const char *sentence;      /* below it; may be "" */
+    const char *partial;       /* what is missing; NULL: nothing */
+    const char *always_out;    /* services that never work, and are in no list; NULL: none */
+    const char *common_causes; /* sentences on those that exceed a limit; NULL: none does */
+    const char *data_at_risk;  /* a sentence; NULL: there is none, or it has a target */
+    const char *fails_check;   /* NULL: the design has no errors */
+    const char *targets;       /* the verdict in words, with the targets that were not checked */
     struct cs_weak_judged *judged;
     size_t n_judged;
     struct cs_weak_row *rows; /* one for each finding */
@@ -223,5 +224,12 @@ const char *cs_weak_verdict(const struct cs_weak_words *words,
 
 /* Sets `judged` of a summary that has its rows. */
 void cs_weak_select_verdicts(struct cs_weak_summary *summary);
+
+/* Sentences on the common causes that exceed the limit of the subject; NULL: none does. */
+const char *cs_weak_say_common(const struct cs_weak_words *words, const char *name,
+                               const struct cs_common_excess *common);
+
+/* The member "commonCauses" of a verdict in JSON. */
+void cs_weak_json_common(struct cs_text *out, const struct cs_common_excess *common);
 
 #endif

@@ -24,6 +24,12 @@ static const struct cs_weak_row *row_with(const struct cs_weak_summary *summary,
 const char *cs_weak_bounded(const struct cs_weak_words *words,
                             const struct cs_single_standing *verdict, const char *outage)
 {
+    if (verdict->lasts && verdict->fate != CS_DATA_INTACT) {
+        return CS_WEAK_SAY(words,
+                           verdict->fate == CS_DATA_WORST ? CS_T_WEAK_NO_BACKUP_LEFT
+                                                          : CS_T_WEAK_WITH_RESTORE,
+                           {"span", cs_weak_span(words, verdict->at_most)});
+    }
     if (verdict->lasts && verdict->result == CS_TARGET_MET && verdict->at_most == 0) {
         outage = words->language->texts[CS_T_NO_OUTAGE]; /* people act before it begins */
     } else if (verdict->lasts && (verdict->result == CS_TARGET_MET || verdict->tasks != 0)) {

@@ -254,6 +254,14 @@ cs_time cs_dist_most(const struct cs_dist *dist)
     return CS_NEVER;
 }
 
+cs_time cs_dist_slowest(const struct cs_dist *dist)
+{
+    enum { MEANS = 7 };
+    const cs_time year = 365 * CS_DAY;
+    const cs_time mean = cs_dist_mean(dist) < year ? cs_dist_mean(dist) : year;
+    return cs_dist_most(dist) < MEANS * mean ? cs_dist_most(dist) : MEANS * mean;
+}
+
 /* ---- Until the next ---- */
 
 /* The time between two events into which any moment falls: long ones are met more often. Of the

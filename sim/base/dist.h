@@ -70,6 +70,10 @@ bool cs_dist_has_mean(const struct cs_dist *dist);
 /* The longest time that it can take; CS_NEVER when there is none. */
 cs_time cs_dist_most(const struct cs_dist *dist);
 
+/* A time that is hardly ever exceeded: the longest, but at most seven means or seven years. One
+ * exponential time in a thousand is longer. */
+cs_time cs_dist_slowest(const struct cs_dist *dist);
+
 /* Adds the distribution as designs write it: "90s", "uniform(10s, 20s)", "weibull(1.5, 5y)". */
 void cs_text_dist(struct cs_text *out, const struct cs_dist *dist);
 

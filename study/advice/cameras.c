@@ -147,6 +147,7 @@ bool cs_propose_edge_storage(const struct cs_evidence *e, int place, struct cs_c
         cameras += it->recorder.cameras;
     }
     c->purchases = cameras > 0 ? cameras : servers.count;
+    c->each_holds = cameras > 0 ? 0 : CS_USUAL_CAMERAS;
     c->title = cameras > 0 ? CS_T_ADVICE_EDGE_STORAGE : CS_T_ADVICE_EDGE_STORAGE_OF;
     c->words.value = cs_say_whole(e->arena, (uint64_t)c->purchases);
     c->words.where = others == 0 ? NULL
@@ -154,5 +155,25 @@ bool cs_propose_edge_storage(const struct cs_evidence *e, int place, struct cs_c
                                                   &(struct cs_advice_words){
                                                       .name = cs_server_names_text(e, &servers)});
     c->detail = cs_arena_printf(e->arena, "%d", c->purchases);
+    return servers.count > 0;
+}
+
+/* Like cards, it shortens no outage. It is for limits on lost video that cover the storage. */
+bool cs_propose_video_copy(const struct cs_evidence *e, int place, struct cs_candidate *c)
+{
+    const struct cs_design *design = e->scenario->design;
+    struct cs_server_names servers = {0};
+    for (int i = 0; place == 0 && e->is_search && i < design->n_components; i++) {
+        const struct cs_component *it = &design->components[i];
+        if (it->type == CS_C_RECORDING_SERVER && !it->recorder.has_second_copy &&
+            has_loss_limit(e, i) &&
+            cs_limits_loss_after(cs_recording_target(e, i), CS_AFTER_STORAGE)) {
+            cs_candidate_set(e->arena, c, "true", "XProtect.Components[%s].SecondCopy", it->name);
+            cs_server_names_add(e, &servers, i);
+        }
+    }
+    c->purchases = servers.count;
+    c->words.name = cs_server_names_text(e, &servers);
+    c->detail = cs_arena_printf(e->arena, "%d", servers.count);
     return servers.count > 0;
 }

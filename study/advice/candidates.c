@@ -16,7 +16,7 @@ static const struct kind {
     cs_cause_finder *in_cause;
     const char *property; /* the setting that removes the finding; NULL: it is none */
     int64_t value;
-    bool is_only_named, for_search;
+    bool is_only_named, for_search, is_cure;
 } kinds[] = {
 #define KIND(name, ...)             {CS_R_##name, __VA_ARGS__},
 #define RECORD(name, finder)        KIND(name, CS_CHECKS, .in_record = (finder))
@@ -24,6 +24,7 @@ static const struct kind {
 #define PROPERTY(name, finder)      KIND(name, CS_CHECKS, .in_property = (finder))
 #define DESIGN(name, finder)        KIND(name, CS_CHECKS, .in_design = (finder))
 #define SEARCH(name, finder)        KIND(name, CS_CHECKS, .in_design = (finder), .for_search = true)
+#define CURE(name, finder)          KIND(name, CS_CHECKS, .in_design = (finder), .is_cure = true)
 #define YEARS(name, finder)         KIND(name, CS_CHECKS, .in_cause = (finder))
 #define NAMED(name, check)          KIND(name, CS_K_##check, .is_only_named = true)
 #define FINDING(name, check, setting, to)                                                          \
@@ -32,6 +33,7 @@ static const struct kind {
 #undef FINDING
 #undef NAMED
 #undef YEARS
+#undef CURE
 #undef SEARCH
 #undef DESIGN
 #undef PROPERTY
@@ -142,7 +144,8 @@ static bool propose(const struct cs_evidence *e, const struct kind *kind, size_t
     *candidate = cs_candidate_of(kind->remedy);
     candidate->finder = kind->in_design;
     candidate->place = (int)item;
-    candidate->adds_part = kind->check == CS_CHECKS && kind->in_design != NULL && !kind->for_search;
+    candidate->adds_part = kind->check == CS_CHECKS && kind->in_design != NULL &&
+                           !kind->for_search && !kind->is_cure;
     candidate->is_flaw = kind->check != CS_CHECKS
                              ? cs_checks[kind->check].severity != CS_SEVERITY_ADVICE
                              : kind->remedy == CS_R_WITNESS &&

@@ -42,6 +42,7 @@ struct cs_candidate {
     const char *id;     /* that of the remedy, with the detail: "switch:Public" */
     const char *detail; /* NULL: the resource or role of `words`, if any */
     int purchases;      /* things to buy */
+    int each_holds;     /* so many of the remedy's parts count as one purchase; 0: one */
     /* The id of another remedy that it makes, too; NULL. Its price and prohibition count. */
     const char *includes;
     bool buys_included; /* that is one of its purchases, which its own price doesn't cover */
@@ -55,7 +56,9 @@ struct cs_candidate {
     enum cs_fixed_text title, drawback;
     struct cs_advice_words words;
     struct cs_changes changes;
-    bool adds_part; /* that the design lacks; else it corrects what is there */
+    bool is_last_resort; /* it only postpones the outage: a run needs it for a target, or not at all
+                          */
+    bool adds_part;      /* that the design lacks; else it corrects what is there */
     /* The design review has an error or warning about what it changes, and that is peculiar to this
      * design: Windows' own default is no flaw. */
     bool is_flaw;

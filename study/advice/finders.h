@@ -38,6 +38,13 @@ cs_design_finder cs_offer_restart, cs_offer_failover, cs_offer_no_failover, cs_o
 bool cs_propose_setting(const struct cs_evidence *e, const char *path, const char *property,
                         int64_t value, struct cs_candidate *c);
 
+/* timeouts.c. `place` counts the values, from the highest down. */
+cs_design_finder cs_propose_io_timeout, cs_propose_tolerance;
+
+/* failover_limit.c */
+cs_record_finder cs_propose_second_failover, cs_propose_more_failovers;
+cs_design_finder cs_propose_two_failovers, cs_offer_more_failovers;
+
 /* defaults.c; `place` is a property */
 cs_design_finder cs_propose_default;
 
@@ -45,6 +52,13 @@ cs_design_finder cs_propose_default;
 cs_record_finder cs_propose_start_after_repair, cs_propose_start_after_alert, cs_propose_runbook,
     cs_propose_resume, cs_propose_other_order;
 cs_cause_finder cs_propose_faster_repair;
+
+/* Whether the trace has a repair after the record. */
+bool cs_is_repair_ahead(const struct cs_evidence *e, const struct cs_record *record);
+
+/* The manual start, for a run in which a role waited for the cluster's retry after a repair,
+ * however briefly. False: none did. */
+bool cs_advise_manual_start(const struct cs_evidence *e, struct cs_advice *advice);
 
 /* redundancy.c */
 cs_design_finder cs_propose_no_stretched_network, cs_propose_controller, cs_propose_mpio,
@@ -133,8 +147,11 @@ bool cs_lacks_protection(const struct cs_evidence *e, int recorder);
 /* Edge Storage that holds so much outlasts the usual repairs of a server (assumed). */
 #define CS_LONG_REPAIR (5 * CS_DAY)
 
+/* Assumed for a recording server whose cameras are not counted. */
+enum { CS_USUAL_CAMERAS = 60 };
+
 /* cameras.c */
-cs_design_finder cs_propose_edge_storage;
+cs_design_finder cs_propose_edge_storage, cs_propose_video_copy;
 
 /* xprotect.c */
 cs_design_finder cs_propose_role_name, cs_propose_certificates, cs_propose_usable_certificate;

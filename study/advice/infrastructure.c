@@ -449,6 +449,12 @@ bool cs_propose_nodes_apart(const struct cs_evidence *e, int place, struct cs_ca
                      design->pair.present ? "Computers" : "Nodes", c->words.name);
     if (other == CS_NONE && design->infrastructure.domains[domain].type == CS_DOMAIN_HOST) {
         c->parts[c->n_parts++] = cs_remedies[CS_R_NODE].id; /* a new host is a server */
+    } else if (design->infrastructure.domains[domain].type == CS_DOMAIN_HOST) {
+        c->purchases = 0;
+        c->words.other = domain_name(e, other);
+        c->words.where = NULL;
+        c->title = CS_T_ADVICE_ANTI_AFFINITY;
+        c->drawback = CS_T_ADVICE_ANTI_AFFINITY_BUT;
     }
     return true;
 }

@@ -84,7 +84,38 @@ bool cs_propose_start_after_repair(const struct cs_evidence *e, const struct cs_
     return true;
 }
 
-static bool is_repair_ahead(const struct cs_evidence *e, const struct cs_record *record)
+/* The wait for a retry that is still running at the repair; NULL. */
+static const struct cs_record *retry_across(const struct cs_evidence *e,
+                                            const struct cs_record *repair)
+{
+    for (const struct cs_record *it = repair - 1; it > e->story->begin; it--) {
+        if (cs_story_is_retry(it) && it->value >= repair->t_us && !is_core(e, it->subject)) {
+            return it;
+        }
+    }
+    return NULL;
+}
+
+bool cs_advise_manual_start(const struct cs_evidence *e, struct cs_advice *advice)
+{
+    struct cs_candidate start = cs_candidate_of(CS_R_START);
+    const struct cs_record *repair = e->story->end;
+    while (repair > e->story->begin && repair->kind != CS_KIND_REPAIR) {
+        repair--;
+    }
+    const struct cs_record *wait = repair->kind == CS_KIND_REPAIR ? retry_across(e, repair) : NULL;
+    if (wait == NULL || is_done_after(e, repair, CS_V_START_CLUSTER_GROUP, NULL) ||
+        !cs_name_resource(e, wait->subject, &start.words) ||
+        cs_is_forbidden(e->scenario->design, start.id)) {
+        return false;
+    }
+    *advice = cs_advice_of(e->arena, e->scenario->design, &start);
+    advice->effect = CS_FILLED(e->arena, cs_advice_language(), CS_T_ADVICE_START_WAIT,
+                               {"span", cs_advice_span(e->story, wait->value - wait->t_us)});
+    return true;
+}
+
+bool cs_is_repair_ahead(const struct cs_evidence *e, const struct cs_record *record)
 {
     while (record < e->story->end && record->kind != CS_KIND_REPAIR) {
         record++;
@@ -100,7 +131,7 @@ bool cs_propose_start_after_alert(const struct cs_evidence *e, const struct cs_r
     enum { RESPONSE = 5 }; /* minutes, as ADVICE_START_FAILED_BUT says */
     if (!cs_record_is_refusal(record, "FailoverThreshold") || is_core(e, record->subject) ||
         is_done_after(e, record, CS_V_START_CLUSTER_GROUP, record->subject) ||
-        is_repair_ahead(e, record)) {
+        cs_is_repair_ahead(e, record)) {
         return false;
     }
     const struct cs_record *action = cs_action_behind(e->story, record);

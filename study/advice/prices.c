@@ -161,21 +161,71 @@ const char *cs_bought_with(const struct cs_candidate *candidate, struct cs_quote
                                                        : NULL;
 }
 
-/* Negative: a purchase has no price. */
-static int64_t known_cents(const struct cs_design *design, const struct cs_candidate *candidate)
+/* Of one purchase. A user's own change, and a setting that needs a licence, count as medium. */
+static int size_of(const char *id)
 {
-    const struct cs_quote quote = cs_quote_of(design, NULL, 0, candidate);
-    return quote.own == NULL && candidate->purchases > 0 ? -1 : quote.cents;
+    enum { SMALL = 1, MEDIUM = 8 * SMALL, LARGE = 8 * MEDIUM };
+    const enum cs_remedy_id remedy = cs_remedy_find(id);
+    if (remedy == CS_REMEDIES || !cs_is_purchase(remedy)) {
+        return MEDIUM;
+    }
+    return cs_same_name(id, "sql-licence:Enterprise")     ? 2 * LARGE
+           : cs_remedies[remedy].type == CS_REMEDY_LARGE  ? LARGE
+           : cs_remedies[remedy].type == CS_REMEDY_MEDIUM ? MEDIUM
+                                                          : SMALL;
+}
+
+/* Of the purchases that its own price would cover. */
+static int bulk_of(const struct cs_candidate *candidate)
+{
+    const int count = candidate->purchases - candidate->buys_included;
+    int bulk = 0;
+    for (int i = 0; i < count && i < candidate->n_parts; i++) {
+        bulk += size_of(candidate->parts[i]);
+    }
+    const int rest = count > candidate->n_parts ? count - candidate->n_parts : 0;
+    const bool is_included = candidate->n_parts > 0 && candidate->includes != NULL;
+    return bulk + rest * size_of(is_included ? candidate->includes : candidate->id) *
+                      (candidate->each_holds > 0 ? candidate->each_holds : 1);
+}
+
+struct cs_price cs_price_from(struct cs_quote quote, const struct cs_candidate *candidate)
+{
+    const bool lacks_included = candidate->buys_included && quote.included == NULL;
+    const int unpriced = (quote.own == NULL ? candidate->purchases - candidate->buys_included : 0) +
+                         lacks_included;
+    const bool is_gift = quote.own != NULL && quote.cents == 0 && unpriced == 0;
+    return (struct cs_price){.purchases = is_gift ? 0 : candidate->purchases,
+                             .unpriced = unpriced,
+                             .cents = quote.cents,
+                             .bulk = (quote.own == NULL ? bulk_of(candidate) : 0) +
+                                     (lacks_included ? size_of(candidate->includes) : 0),
+                             .work = quote.own == NULL && candidate->remedy != CS_REMEDIES &&
+                                     cs_remedies[candidate->remedy].type == CS_REMEDY_WORK};
+}
+
+static struct cs_price price_in(const struct cs_design *design,
+                                const struct cs_candidate *candidate)
+{
+    return cs_price_from(cs_quote_of(design, NULL, 0, candidate), candidate);
+}
+
+bool cs_is_free(const struct cs_design *design, const struct cs_candidate *candidate)
+{
+    const struct cs_price price = price_in(design, candidate);
+    return price.purchases == 0 && price.cents == 0 && price.work == 0;
 }
 
 bool cs_is_cheaper(const struct cs_design *design, const struct cs_candidate *left,
                    const struct cs_candidate *right)
 {
-    const int64_t own = known_cents(design, left), other = known_cents(design, right);
-    return design->n_costs > 0 && own != other
-               ? own == 0 || (own > 0 && own < other)
-               : goods_of(left->remedy) == goods_of(right->remedy) &&
-                     left->purchases < right->purchases;
+    const struct cs_price own = price_in(design, left), other = price_in(design, right);
+    if (own.unpriced > 0) {
+        return own.bulk < other.bulk && own.cents <= other.cents;
+    }
+    return own.cents != other.cents ? own.cents < other.cents
+           : own.cents == 0         ? other.unpriced > 0 || own.work < other.work
+                                    : other.unpriced > 0;
 }
 
 const char *cs_price_text(struct cs_arena *arena, const struct cs_change_cost *like, int64_t cents)

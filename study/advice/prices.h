@@ -31,8 +31,15 @@ const struct cs_change_cost *cs_quote_currency(struct cs_quote quote,
  * includes that witness or its server. Else NULL. */
 const char *cs_bought_with(const struct cs_candidate *candidate, struct cs_quote quote);
 
-/* Whether `left` is known to cost less. A purchase without a price may cost anything above 0.
- * Without prices, it is only known of fewer purchases of the same thing. */
+/* The price as far as the quote has it, without a text. The rest is counted by its size: eight
+ * small purchases are assumed to equal a medium one, and eight of those a large one. */
+struct cs_price cs_price_from(struct cs_quote quote, const struct cs_candidate *candidate);
+
+/* Whether it needs no purchase, no work and no money. */
+bool cs_is_free(const struct cs_design *design, const struct cs_candidate *candidate);
+
+/* Whether `left` costs less. A purchase without a price may cost anything above 0. Where neither
+ * has a price, their sizes decide. */
 bool cs_is_cheaper(const struct cs_design *design, const struct cs_candidate *left,
                    const struct cs_candidate *right);
 

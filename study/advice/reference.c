@@ -12,23 +12,32 @@ static const char introduction[] =
     "number of servers (`standby:2`), a property (`default:RestartDelay`), a role or a resource.\n"
     "Without the detail it stands for all of them, and its price is that of one purchase.\n"
     "For `edge-storage`, that is one camera; without `Cameras`, all of one recording server.\n\n"
-    "Only purchases count as such in `assess`. The others are free unless they have a price. With\n"
-    "prices, the cheapest of the remedies that gain at least three quarters as much as the best\n"
-    "comes first. A remedy that is not simulated promises no effect. Words in capitals stand for\n"
-    "names and values of the design.\n";
+    "Of the remedies that gain at least three quarters as much as the best, the cheapest comes\n"
+    "first. Without prices, that is the order of the sections below: a setting, then work, then\n"
+    "purchases by their [size](../assess.md#without-prices). A remedy that is not simulated "
+    "promises\n"
+    "no effect. Words in capitals stand for names and values of the design.\n";
 
 void cs_remedies_document(struct cs_text *out)
 {
-    static const char *const headings[CS_REMEDY_TYPES] = {
-        "Purchases", "Settings and software", "Corrections of a design's flaws", "Procedures"};
+    static const struct {
+        enum cs_remedy_type type;
+        const char *heading;
+    } sections[CS_REMEDY_TYPES] = {{CS_REMEDY_SETTING, "Settings and software"},
+                                   {CS_REMEDY_CORRECTION, "Corrections of a design's flaws"},
+                                   {CS_REMEDY_PROCEDURE, "Procedures"},
+                                   {CS_REMEDY_WORK, "Work"},
+                                   {CS_REMEDY_SMALL, "Small purchases"},
+                                   {CS_REMEDY_MEDIUM, "Medium purchases"},
+                                   {CS_REMEDY_LARGE, "Large purchases"}};
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
     cs_text_puts(out, introduction);
-    for (int type = 0; type < CS_REMEDY_TYPES; type++) {
+    for (size_t s = 0; s < CS_LEN(sections); s++) {
         cs_text_printf(out, "\n## %s\n\n| id | remedy | cause that it addresses | simulated |\n%s",
-                       headings[type], "|---|---|---|---|\n");
+                       sections[s].heading, "|---|---|---|---|\n");
         for (int i = 0; i < CS_REMEDIES; i++) {
             const struct cs_remedy *remedy = &cs_remedies[i];
-            if ((int)remedy->type == type) {
+            if (remedy->type == sections[s].type) {
                 cs_text_printf(out, "| `%s` | %s | %s | %s |\n", remedy->id,
                                cs_remedy_title(arena, (enum cs_remedy_id)i), remedy->cause,
                                cs_is_simulated((enum cs_remedy_id)i) ? "yes" : "no");

@@ -54,6 +54,7 @@ struct cs_advice {
     bool is_assessed;    /* it was not simulated here, but `assess` can do so for this design */
     bool states_price;   /* its drawback does */
     int purchases;       /* things to buy; 0 for a setting */
+    bool is_work;        /* it must be set up, as monitoring must */
     int64_t cents;       /* their price, in hundredths; 0: the design gives none */
     const char *price;   /* "EUR 6,000"; NULL: the design gives none */
     /* The checks of the design review that warn only after the change, as the drawback says. */

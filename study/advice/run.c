@@ -9,6 +9,7 @@
 #include "outcome/delays.h"
 #include "outcome/harms.h"
 #include "outcome/index.h"
+#include "study/advice/finders.h"
 #include "study/advice/guidance.h"
 #include "study/advice/prices.h"
 #include "study/evaluation/failures/probes.h"
@@ -245,6 +246,7 @@ static bool helps(const struct advisor *advisor, const struct cs_trial *trial, s
         }
     }
     return !trial->spoils && trial->saved > 0 &&
+           (trial->fixes > 0 || !trial->candidate->is_last_resort) &&
            (cs_is_notable(gain, services[place].served->total) ||
             (gain > 0 && services[place].misses_target && trial->fixes > 0));
 }
@@ -496,6 +498,34 @@ static const struct cs_advice *take_runbook(struct advisor *advisor)
     return NULL;
 }
 
+/* A manual start saves little if the repair happens to come just before the cluster's retry. It is
+ * advised all the same, and before anything else that was not simulated. */
+static void add_manual_start(struct advisor *advisor)
+{
+    struct cs_advice_list *result = advisor->result;
+    const struct cs_served *served = advisor->services.list[advisor->measured].served;
+    struct cs_advice start;
+    bool has_recovered = served->total > 0;
+    for (size_t i = 0; i < advisor->services.count; i++) {
+        has_recovered = has_recovered && !cs_served_is_down(advisor->services.list[i].served);
+    }
+    if (!has_recovered || !cs_advise_manual_start(&advisor->evidence, &start)) {
+        return;
+    }
+    size_t place = 0;
+    for (size_t i = 0; i < result->count; i++) {
+        if (cs_names_remedy(start.id, result->list[i].id)) {
+            return;
+        }
+        place += result->list[i].kind != CS_ADVICE_NOT_SIMULATED;
+    }
+    start.service = served->told->id;
+    start.before = start.after = served->total;
+    memmove(&result->list[place + 1], &result->list[place],
+            (result->count++ - place) * sizeof start);
+    result->list[place] = start;
+}
+
 size_t cs_advice_candidates(uint64_t records)
 {
     /* A repetition is not judged, and so costs half. */
@@ -525,7 +555,7 @@ bool cs_advise_run(const struct cs_advised_run *run, const struct cs_workers *wo
                                            .outages = cs_outages_of_users(story)},
                               .result = CS_NEW(arena, struct cs_advice_list)};
     struct cs_advice_list *result = advisor.result;
-    result->list = CS_NEW_ARRAY(arena, struct cs_advice, CS_ADVICE_SHOWN + 2);
+    result->list = CS_NEW_ARRAY(arena, struct cs_advice, CS_ADVICE_SHOWN + 4);
     advisor.services = cs_services_rank(arena, advisor.evidence.outages, run->judgement);
     for (size_t i = 0; i < advisor.services.count; i++) {
         advisor.total += advisor.services.list[i].served->total;
@@ -542,6 +572,7 @@ bool cs_advise_run(const struct cs_advised_run *run, const struct cs_workers *wo
         } else if (!address_later_fault(&advisor) && !prefer_guidance(&advisor)) {
             add_guidance(&advisor);
         }
+        add_manual_start(&advisor);
         if (runbook != NULL) {
             result->list[result->count++] = *runbook;
         }

@@ -95,6 +95,12 @@ static void list_places(struct siting *s)
             s->places[s->n_places++] = d;
         }
     }
+    const bool has_only_branches = s->n_places == 0;
+    for (int d = 0; has_only_branches && d < all->n_domains; d++) {
+        if (is_place[d]) {
+            s->places[s->n_places++] = d;
+        }
+    }
 }
 
 /* False if the design has no recording server that can get a standby. */

@@ -14,15 +14,22 @@ static int by_use(const void *a, const void *b)
     if (left->fixes != right->fixes) {
         return left->fixes < right->fixes ? 1 : -1;
     }
+    if (left->candidate->is_last_resort != right->candidate->is_last_resort) {
+        return left->candidate->is_last_resort ? 1 : -1;
+    }
     if (left->gain != right->gain) {
         return left->gain < right->gain ? 1 : -1;
     }
     return (left->order > right->order) - (left->order < right->order);
 }
 
-static bool is_about_equal(const struct cs_trial *trial, const struct cs_trial *best)
+/* Nothing is bought for a target that a free change meets, whatever else it gains. */
+static bool can_replace(const struct cs_design *design, const struct cs_trial *trial,
+                        const struct cs_trial *best)
 {
-    return trial->fixes == best->fixes && trial->gain >= best->gain - best->gain / 4;
+    return trial->fixes == best->fixes &&
+           (trial->gain >= best->gain - best->gain / 4 ||
+            (trial->fixes > 0 && cs_is_free(design, trial->candidate)));
 }
 
 void cs_trials_rank(const struct cs_design *design, struct cs_trials trials)
@@ -33,9 +40,9 @@ void cs_trials_rank(const struct cs_design *design, struct cs_trials trials)
     qsort(trials.list, trials.count, sizeof *trials.list, by_use);
     for (size_t i = 0; i < trials.count; i++) {
         size_t cheapest = i;
-        for (size_t j = i + 1; j < trials.count && is_about_equal(&trials.list[j], &trials.list[i]);
-             j++) {
-            if (cs_is_cheaper(design, trials.list[j].candidate, trials.list[cheapest].candidate)) {
+        for (size_t j = i + 1; j < trials.count; j++) {
+            if (can_replace(design, &trials.list[j], &trials.list[i]) &&
+                cs_is_cheaper(design, trials.list[j].candidate, trials.list[cheapest].candidate)) {
                 cheapest = j;
             }
         }
@@ -75,9 +82,11 @@ static size_t count_objections(const struct cs_review *review)
     size_t count = 0;
     for (size_t i = 0; review != NULL && i < review->n_findings; i++) {
         const struct cs_check *check = &cs_checks[review->sorted[i]->check];
-        /* A recommendation can't say where the new share is. */
+        /* A recommendation can't say where the new share is. A longer wait for heartbeats is the
+         * drawback that its remedy names. */
         count += check->severity != CS_SEVERITY_ADVICE && check->impact >= MATTERS &&
-                 review->sorted[i]->check != CS_K_QUORUM_SHARE;
+                 review->sorted[i]->check != CS_K_QUORUM_SHARE &&
+                 review->sorted[i]->check != CS_K_POLICY_HEARTBEAT_LONG;
     }
     return review == NULL ? SIZE_MAX : count;
 }

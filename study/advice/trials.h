@@ -41,7 +41,7 @@ struct cs_trials {
 };
 
 /* What fixes most comes first, then the largest gain; else the order stays. Of those with about
- * the same gain, one that is known to be cheaper comes first. */
+ * the same gain, the cheapest comes first, and so does a free one that fixes as much. */
 void cs_trials_rank(const struct cs_design *design, struct cs_trials trials);
 
 /* Whether a difference to a downtime is worth a change, or speaks against one. */

@@ -30,7 +30,7 @@ struct cs_candidate cs_candidate_of(enum cs_remedy_id remedy)
     };
     return (struct cs_candidate){.remedy = remedy,
                                  .id = cs_remedies[remedy].id,
-                                 .purchases = cs_remedies[remedy].type == CS_REMEDY_PURCHASE,
+                                 .purchases = cs_is_purchase(remedy),
                                  .title = texts[remedy][0],
                                  .drawback = texts[remedy][1]};
 }
@@ -71,6 +71,7 @@ struct cs_advice cs_advice_of(struct cs_arena *arena, const struct cs_design *de
         .removes = remedy->cause,
         .corrects_flaw = candidate->is_flaw || candidate->remedy == CS_R_DEFAULT,
         .purchases = candidate->purchases,
+        .is_work = remedy->type == CS_REMEDY_WORK,
         .cents = cents,
         .price = cost == NULL ? NULL : cs_design_price_text(arena, design, cost, cents),
         .title = cs_candidate_title(arena, candidate),

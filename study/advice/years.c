@@ -237,7 +237,8 @@ static void compare_services(const struct advisor *advisor, struct cs_trial *tri
             continue;
         }
         trial->spoils = cs_wins_target(before, after, CS_SIZING_AVAILABILITY);
-        if (cs_target_standing(after, CS_SIZING_AVAILABILITY) == CS_STANDING_MET_UNCERTAIN) {
+        const enum cs_sizing_standing standing = cs_target_standing(after, CS_SIZING_AVAILABILITY);
+        if (standing == CS_STANDING_MET_UNCERTAIN || standing == CS_STANDING_MET_UNLIKELY) {
             trial->doubt = fmax(trial->doubt,
                                 1.0 - cs_judged(after, CS_SIZING_AVAILABILITY)->target.chance);
         }

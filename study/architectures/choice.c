@@ -24,12 +24,13 @@ bool cs_has_deciding_goal(const struct cs_goals *goals)
 }
 
 /* A way must not escape a limit for hosts by having none. */
-static int fault_of(const struct cs_goal *goal, enum cs_target_result result)
+static int fault_of(const struct cs_goal *goal, const struct cs_goal_standing *standing)
 {
+    const enum cs_target_result result = standing->result;
     const bool escapes = result == CS_TARGET_NONE && goal->given == CS_AFTER_HOST;
-    return result == CS_TARGET_MISSED                 ? CS_FAULT_MISSED
-           : result == CS_TARGET_UNDECIDED || escapes ? CS_FAULT_UNDECIDED
-                                                      : 0;
+    return result == CS_TARGET_MISSED                                          ? CS_FAULT_MISSED
+           : result == CS_TARGET_UNDECIDED || standing->is_unlikely || escapes ? CS_FAULT_UNDECIDED
+                                                                               : 0;
 }
 
 struct cs_way_score cs_score_of(const struct cs_goals *goals,
@@ -38,7 +39,7 @@ struct cs_way_score cs_score_of(const struct cs_goals *goals,
     struct cs_way_score score = {0, true};
     bool meets_any = false;
     for (size_t g = 0; g < goals->count; g++) {
-        const int fault = fault_of(&goals->list[g], standings[g].result);
+        const int fault = fault_of(&goals->list[g], &standings[g]);
         meets_any = meets_any || (standings[g].result == CS_TARGET_MET && is_deciding(goals, g));
         score.faults += fault;
         score.is_settled = score.is_settled && (fault == 0 || !is_deciding(goals, g));
@@ -80,7 +81,7 @@ static struct rank rank_of(const struct cs_contender *it, const bool *decides, s
         const bool is_yearly = goals->list[g].kind == CS_GOAL_AVAILABILITY;
         const int misses = i == AS_SIMULATED ? types_missed(standing)
                                              : cs_misses_in(&it->cases, g, i);
-        const int usual = fault_of(&goals->list[g], standing->result);
+        const int usual = fault_of(&goals->list[g], standing);
         const bool counts = decides[g] && (usual > 0 || standing->result != CS_TARGET_NONE);
         const int fault = i == AS_SIMULATED ? usual
                           : misses > 0      ? CS_FAULT_MISSED

@@ -142,6 +142,20 @@ static bool fits(const struct cs_design *design, const char *entry)
     return does;
 }
 
+/* Whether the user has described a failure of the servers that has no counterpart in `plain`. Those
+ * of other parts disappear with the part. */
+static bool lacks_kind(const struct cs_design *plain, const cJSON *all, const struct cs_hazard *own)
+{
+    const struct cs_hazard_kind *kind = &cs_hazard_kinds[own->kind];
+    bool lacks = !own->never && cs_json_member(all, kind->name) != NULL &&
+                 (kind->of == CS_PT_NODE || cs_hazard_is_pause(own));
+    for (const struct cs_hazard *it = plain->hazards;
+         lacks && it < plain->hazards + plain->n_hazards; it++) {
+        lacks = it->kind == CS_NONE || cs_hazard_kinds[it->kind].general != kind->general;
+    }
+    return lacks;
+}
+
 void cs_sketch_keep_failures(struct cs_sketch *sketch)
 {
     const struct cs_design *from = sketch->edit->from;
@@ -156,6 +170,9 @@ void cs_sketch_keep_failures(struct cs_sketch *sketch)
     }
     for (const struct cs_hazard *it = from->hazards; it < from->hazards + from->n_hazards; it++) {
         if (it->kind != CS_NONE) {
+            if (lacks_kind(plain, all, it)) {
+                cs_sketch_note(sketch, CS_T_WAYS_KIND_LEFT, cs_hazard_kinds[it->kind].name);
+            }
             generalize(sketch, all, it);
             spare_servers(sketch, all, plain, it);
         } else {

@@ -179,8 +179,7 @@ bool cs_way_find_outages(struct cs_arena *arena, const struct cs_scenario *scena
     struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
     struct cs_weak_search *search = cs_weak_search_begin(scratch, scenario, FEW_RUNS);
     for (size_t i = 0; i < search->count; i++) {
-        if (!is_hardware(&search->failures[i]) ||
-            cs_is_common_cause(scenario->design, search->singles[i].failure->fault.steps)) {
+        if (!is_hardware(&search->failures[i]) || search->failures[i].is_common_cause) {
             search->failures[i].stands_for = 0;
         }
     }

@@ -100,13 +100,11 @@ static int licence_of(const struct cs_design *design)
                                                                            : CS_EDITION_ENTERPRISE;
 }
 
-/* A recording server whose cameras are not counted is assumed to have 60. */
 static int64_t count_cameras(const struct cs_design *design)
 {
-    enum { CAMERAS_EACH = 60 };
     int cameras = 0;
     for (int i = 0; i < design->n_components; i++) {
-        cameras += design->components[i].type == CS_C_RECORDING_SERVER ? CAMERAS_EACH : 0;
+        cameras += design->components[i].type == CS_C_RECORDING_SERVER ? CS_USUAL_CAMERAS : 0;
     }
     return design->xprotect.counts_cameras ? design->xprotect.cameras : cameras;
 }
@@ -402,9 +400,13 @@ const struct cs_extra_equipment *cs_extra_equipment_of(struct cs_arena *arena,
 
 struct cs_price cs_prices_add(struct cs_arena *arena, struct cs_price a, struct cs_price b)
 {
-    struct cs_price sum = {a.purchases + b.purchases, a.unpriced + b.unpriced, a.cents + b.cents,
+    struct cs_price sum = {a.purchases + b.purchases,
+                           a.unpriced + b.unpriced,
+                           a.cents + b.cents,
                            a.text != NULL ? a.text : b.text,
-                           a.currency != NULL ? a.currency : b.currency};
+                           a.currency != NULL ? a.currency : b.currency,
+                           a.bulk + b.bulk,
+                           a.work + b.work};
     struct cs_change_cost currency = {0};
     if (a.text != NULL && b.text != NULL && cs_amount_read(arena, a.text, &currency)) {
         sum.text = cs_price_text(arena, &currency, sum.cents);
@@ -414,8 +416,11 @@ struct cs_price cs_prices_add(struct cs_arena *arena, struct cs_price a, struct 
 
 int cs_prices_compare(const struct cs_price *a, const struct cs_price *b)
 {
-    if (a->unpriced != b->unpriced) {
-        return a->unpriced - b->unpriced;
+    if (a->unpriced != b->unpriced || (a->unpriced > 0 && a->bulk != b->bulk)) {
+        return a->bulk != b->bulk ? a->bulk - b->bulk : a->unpriced - b->unpriced;
     }
-    return a->cents != b->cents ? (a->cents > b->cents ? 1 : -1) : a->purchases - b->purchases;
+    return a->cents != b->cents           ? (a->cents > b->cents ? 1 : -1)
+           : a->bulk != b->bulk           ? a->bulk - b->bulk
+           : a->purchases != b->purchases ? a->purchases - b->purchases
+                                          : a->work - b->work;
 }

@@ -89,6 +89,10 @@ static void remove_cluster(struct cs_sketch *sketch)
             cs_sketch_note(sketch, CS_T_WAYS_ROLE_LEFT, design->groups[i].name);
         }
     }
+    if (cs_json_member(cs_json_member(sketch->edit->root, "XProtect"), "ExternalProvider") !=
+        NULL) {
+        cs_sketch_note(sketch, CS_T_WAYS_PROVIDER_LEFT, NULL);
+    }
     cs_edit_remove(sketch->edit->root, "Cluster Nodes Quorum Groups NotSimulated " CS_PAIR_MEMBER);
     cs_edit_remove(cs_json_member(sketch->edit->root, "Storage"), "Disks");
     cs_edit_remove(cs_json_member(sketch->edit->root, "XProtect"),

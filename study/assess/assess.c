@@ -96,22 +96,6 @@ static bool add_alternatives(const struct cs_ends *ends, struct cs_assessment *a
     return true;
 }
 
-/* False when the user interrupted it. */
-static bool add_reserve(const struct cs_ends *ends, struct cs_assessment *it)
-{
-    const struct cs_combination *after = ends->after->combination;
-    for (size_t g = 0; g < it->n_goals && it->reserve.setting == NULL; g++) {
-        const size_t subject = it->goals[g].subject;
-        if (it->goals[g].kind == CS_GOAL_AVAILABILITY &&
-            after->standings[g].result == CS_TARGET_MET &&
-            it->after.chances.each[g] < CS_NARROW_CHANCE) {
-            it->reserve = cs_search_reserve(ends->search, ends->after->set, subject,
-                                            after->downtimes[subject].value);
-        }
-    }
-    return !ends->search->space->interrupted;
-}
-
 static void add_search(const struct cs_ends *ends, struct cs_assessment *assessment)
 {
     const struct cs_search *search = ends->search;
@@ -373,5 +357,5 @@ const struct cs_assessment *cs_assess(struct cs_arena *arena,
     cs_premises_try(search, ends.after->set, it);
     add_doubts(arena, it);
     add_search(&ends, it);
-    return add_reserve(&ends, it) ? it : NULL;
+    return search->space->interrupted ? NULL : it;
 }

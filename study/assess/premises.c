@@ -20,13 +20,17 @@ static void weigh(const struct cs_search *search, cs_upgrade_set set, struct cs_
     const struct cs_space *space = search->space;
     for (size_t v = 0; v < space->problem.n_goals; v++) {
         const struct cs_premise_case *known = *worst;
-        if (values[1][v] <= space->problem.limits[v] ||
+        /* The verdict counts here, and not the stricter limit that makes it likely. */
+        const bool is_yearly = search->criteria[v].is_downtime;
+        const double limit = space->problem.limits[v] *
+                             (is_yearly ? search->skews[search->criteria[v].subject] : 1.0);
+        if (values[1][v] <= limit ||
             values[1][v] - values[0][v] <= cs_negligible_gain(space, v, values[1][v], true)) {
             continue;
         }
         place.subject = search->criteria[v].subject;
         place.goal = search->criteria[v].goal;
-        place.is_lost = cs_meets_target_of(space, values[0], v);
+        place.is_lost = is_yearly ? values[0][v] <= limit : cs_meets_target_of(space, values[0], v);
         if (known == NULL || (place.is_lost && !known->is_lost)) {
             *worst = CS_COPY_ARRAY(search->arena, &place, 1);
         }

@@ -101,12 +101,9 @@ struct cs_reserve {
     double saved_us;                  /* a year */
 };
 
-/* A reserve is advised where targets are met in a smaller share of the plausible cases. */
-#define CS_NARROW_CHANCE 0.5
-
 enum cs_assess_verdict {
     CS_ASSESS_NO_TARGETS,   /* the steps are the most effective ones */
-    CS_ASSESS_MET,          /* as designed: steps only correct harmful settings */
+    CS_ASSESS_MET,          /* as designed: steps correct flaws, or make that likely */
     CS_ASSESS_REACHABLE,    /* the steps meet every target */
     CS_ASSESS_OUT_OF_REACH, /* the steps are those that help, within the budget */
     CS_ASSESS_UNDECIDED,    /* with the steps, if any, a target is inside the confidence interval */
@@ -142,9 +139,8 @@ struct cs_assessment {
     /* For the chart: with the search's figures, scaled to the confirmed ones of the design. */
     const struct cs_combination *const *tried;
     size_t n_tried;
-    double combinations;       /* that are possible, at most */
-    double search_years;       /* simulated for each that was tried; 0: the table sufficed */
-    struct cs_reserve reserve; /* for an availability that is met narrowly, with the steps */
+    double combinations; /* that are possible, at most */
+    double search_years; /* simulated for each that was tried; 0: the table sufficed */
     const struct cs_doubt_case *doubts;
     size_t n_doubts;
     const struct cs_premise_case *operators; /* NULL: their place is known, or decides nothing */

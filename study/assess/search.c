@@ -9,6 +9,7 @@
 #include "study/assess/choice.h"
 #include "study/assess/progress.h"
 #include "study/assess/recipes.h"
+#include "study/evaluation/chances.h"
 #include "study/evaluation/remembered.h"
 
 enum {
@@ -23,7 +24,8 @@ static void set_limits(struct cs_search *search)
         const struct cs_criterion *it = &search->criteria[v];
         search->limits[v] = it->goal == NULL ? -1.0
                             : it->is_downtime
-                                ? (double)it->goal->allowed / search->factors[it->subject]
+                                ? (double)it->goal->allowed / search->factors[it->subject] /
+                                      search->skews[it->subject]
                                 : 0.0;
     }
 }
@@ -35,7 +37,7 @@ static void restart(struct cs_search *search)
     search->screened = NULL;
     search->end = &search->screened;
     for (size_t s = 0; s < search->evaluator->goals.n_subjects; s++) {
-        search->factors[s] = 1.0;
+        search->factors[s] = search->skews[s] = 1.0;
     }
     set_limits(search);
 }
@@ -63,7 +65,8 @@ struct cs_search *cs_search_new(struct cs_arena *arena, const struct cs_evaluato
         .evaluator = evaluator,
         .upgrades = upgrades,
         .review = upgrades->review,
-        .factors = CS_NEW_ARRAY(arena, double, evaluator->goals.n_subjects + 1)};
+        .factors = CS_NEW_ARRAY(arena, double, evaluator->goals.n_subjects + 1),
+        .skews = CS_NEW_ARRAY(arena, double, evaluator->goals.n_subjects + 1)};
     CS_ASSERT(search->review != NULL && search->review->design != NULL);
     search->design = search->review->design;
     search->workers = evaluator->plan.workers;
@@ -87,6 +90,19 @@ const struct cs_confirmed *cs_confirmed_of(const struct cs_search *search, cs_up
     return it;
 }
 
+static void judge_chances(const struct cs_goals *goals, const struct cs_evaluation *it)
+{
+    for (size_t g = 0; g < goals->count; g++) {
+        const struct cs_goal *goal = &goals->list[g];
+        struct cs_goal_standing *standing = &it->judged.standings[g];
+        if (goal->kind == CS_GOAL_AVAILABILITY && standing->result != CS_TARGET_MISSED) {
+            const char *subject = goals->subjects[goal->subject].id;
+            cs_set_likely(standing, goal,
+                          cs_likely_downtime(cs_sizing_most_down(cs_full_sizing(it), subject)));
+        }
+    }
+}
+
 const struct cs_confirmed *cs_search_confirm(struct cs_search *search, cs_upgrade_set set)
 {
     if (cs_confirmed_of(search, set) != NULL) {
@@ -100,6 +116,7 @@ const struct cs_confirmed *cs_search_confirm(struct cs_search *search, cs_upgrad
     if (it == NULL) {
         return NULL;
     }
+    judge_chances(&search->evaluator->goals, it);
     struct cs_combination *combination = cs_combination_new(search->arena, search->upgrades, set,
                                                             set);
     combination->downtimes = it->downtimes;
@@ -175,6 +192,29 @@ static bool calibrate(struct cs_search *search, const struct cs_screened *screen
     return has_moved;
 }
 
+/* Lowers the limit of each availability that the design probably misses, by as much as it does.
+ * Returns whether a limit has moved. */
+static bool demand_likelihood(struct cs_search *search, const struct cs_screened *screened,
+                              const struct cs_confirmed *confirmed)
+{
+    bool has_moved = false;
+    for (size_t v = 0; v < search->problem.n_goals; v++) {
+        const struct cs_criterion *it = &search->criteria[v];
+        const double guess = screened->values[v] * search->factors[it->subject];
+        if (it->goal == NULL || !it->is_downtime || guess <= 0.0) {
+            continue;
+        }
+        const struct cs_goal_standing *standing =
+            &confirmed->combination->standings[it->goal - search->evaluator->goals.list];
+        if (standing->is_unlikely && screened->values[v] <= search->limits[v]) {
+            search->skews[it->subject] = standing->likely_us / guess;
+            has_moved = true;
+        }
+    }
+    set_limits(search);
+    return has_moved;
+}
+
 /* Returns whether the choice may be another now. */
 static bool learn_from(struct cs_search *search, const struct cs_confirmed *confirmed)
 {
@@ -183,7 +223,8 @@ static bool learn_from(struct cs_search *search, const struct cs_confirmed *conf
         restart(search);
         return true;
     }
-    return calibrate(search, screened, confirmed);
+    const bool has_moved = calibrate(search, screened, confirmed);
+    return demand_likelihood(search, screened, confirmed) || has_moved;
 }
 
 /* ---- The choice ---- */
@@ -238,7 +279,19 @@ const struct cs_screened *cs_search_hope(struct cs_search *search)
     return point == NULL ? NULL : cs_screened_of(search, point->set);
 }
 
-/* The later one, unless the earlier has better verdicts, or meets all targets for less. */
+/* By how much the goals that are probably missed are so: 1 each, and their share of excess. */
+static double unlikelihood_of(const struct cs_goals *goals, const struct cs_confirmed *design)
+{
+    double sum = 0.0;
+    for (size_t g = 0; g < goals->count; g++) {
+        const struct cs_goal_standing *it = &design->combination->standings[g];
+        sum += it->is_unlikely ? it->likely_us / (double)goals->list[g].allowed : 0.0;
+    }
+    return sum;
+}
+
+/* The later one, unless the earlier has better verdicts or chances, or meets all targets for less.
+ */
 static const struct cs_confirmed *better(const struct cs_search *search,
                                          const struct cs_confirmed *earlier,
                                          const struct cs_confirmed *later)
@@ -251,6 +304,12 @@ static const struct cs_confirmed *better(const struct cs_search *search,
         if (one != other) {
             return one < other ? earlier : later;
         }
+    }
+    const double least_gain = 0.05; /* of the allowed downtime; assumed */
+    const double gain = unlikelihood_of(&search->evaluator->goals, earlier) -
+                        unlikelihood_of(&search->evaluator->goals, later);
+    if (fabs(gain) > least_gain) {
+        return gain < 0.0 ? earlier : later;
     }
     const cs_upgrade_set others = ~search->problem.corrections;
     return earlier->evaluation->result == CS_TARGET_MET &&

@@ -43,8 +43,9 @@ struct cs_search {
     const struct cs_criterion *criteria;
     struct cs_search_problem problem; /* without goals, no downtime of a subject is enough */
     double *factors;                  /* by subject: from a screened downtime to the true one */
-    double *limits;                   /* of the problem, for screened values */
-    struct cs_space *space;           /* NULL until the first choice */
+    double *skews;          /* by subject: from the true downtime to the likely one, at least 1 */
+    double *limits;         /* of the problem, for screened values */
+    struct cs_space *space; /* NULL until the first choice */
     struct cs_screened *screened, **end;
     const struct cs_confirmed *confirmed;
     const struct cs_confirmed *twin;  /* the design in another edition, to learn from; or NULL */

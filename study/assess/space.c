@@ -133,12 +133,14 @@ struct cs_point *cs_space_point(struct cs_space *space, cs_upgrade_set set)
 
 int cs_space_compare_costs(const struct cs_space *space, cs_upgrade_set a, cs_upgrade_set b)
 {
-    enum { UNPRICED, CENTS, PURCHASES, UPGRADES, CRITERIA };
+    enum { BULK, UNPRICED, CENTS, PURCHASES, WORK, UPGRADES, CRITERIA };
     int64_t more[CRITERIA] = {0};
     for (size_t i = 0; i < CS_UPGRADES_MAX && (a ^ b) >> i != 0; i++) {
         if (cs_has_upgrade(a ^ b, i)) {
             const struct cs_price *price = &space->problem.prices[i];
             int64_t sign = cs_has_upgrade(a, i) ? 1 : -1;
+            more[BULK] += sign * price->bulk;
+            more[WORK] += sign * price->work;
             more[UNPRICED] += sign * price->unpriced;
             more[CENTS] += sign * price->cents;
             more[PURCHASES] += sign * price->purchases;

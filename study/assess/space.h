@@ -88,8 +88,9 @@ struct cs_point *cs_space_find(const struct cs_space *space, cs_upgrade_set set)
 /* The same, but evaluates it if necessary. NULL: it is impossible, or the user has interrupted. */
 struct cs_point *cs_space_point(struct cs_space *space, cs_upgrade_set set);
 
-/* Below 0 if `a` is cheaper than `b`. A purchase without a price is never free: the set with fewer
- * of them is cheaper. Then the sum of the prices decides, the purchases, and the upgrades. */
+/* Below 0 if `a` is cheaper than `b`. A purchase without a price is never free: the set in which
+ * those are smaller is cheaper. Then the sum of the prices decides, the purchases, the work, and
+ * the upgrades. */
 int cs_space_compare_costs(const struct cs_space *space, cs_upgrade_set a, cs_upgrade_set b);
 
 /* The sum of the prices; INT64_MAX with a purchase that has none. 0: the set is free. */

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "study/assess/steps.h"
+#include "study/evaluation/chances.h"
 
 enum { CAUSES_MOST = 2 }; /* that a step names */
 
@@ -125,6 +126,24 @@ static bool stand_alike(const struct cs_goal_standing *one, const struct cs_goal
     return alike;
 }
 
+/* The plausible cases are assumed to lie around a downtime as they do at the nearer end. */
+static void estimate_chances(const struct cs_ends *ends, struct cs_goal_standing *standings)
+{
+    const struct cs_goals *goals = &ends->search->evaluator->goals;
+    for (size_t g = 0; g < goals->count; g++) {
+        const double own = standings[g].value.value;
+        const struct cs_goal_standing *from = &ends->before->combination->standings[g];
+        const struct cs_goal_standing *to = &ends->after->combination->standings[g];
+        const bool is_early = from->likely_us > 0.0 &&
+                              fabs(own - from->value.value) < fabs(own - to->value.value);
+        const struct cs_goal_standing *near = is_early ? from : to;
+        if (goals->list[g].kind == CS_GOAL_AVAILABILITY && near->value.value > 0.0) {
+            cs_set_likely(&standings[g], &goals->list[g],
+                          near->likely_us * (own / near->value.value));
+        }
+    }
+}
+
 /* Each goal has the verdict of a neighbour in which the screening saw no difference. Otherwise it
  * comes from all runs if it `is_printed`. NULL: the user interrupted it. */
 static const struct cs_combination *combination_of(const struct cs_ends *ends, struct stage stage,
@@ -166,6 +185,7 @@ static const struct cs_combination *combination_of(const struct cs_ends *ends, s
         }
     }
     cs_stand_in_years(goals, stage.downtimes, standings);
+    estimate_chances(ends, standings);
     it->downtimes = stage.downtimes;
     it->standings = standings;
     it->meets_all = cs_worst_result(standings, goals->count) == CS_TARGET_MET;

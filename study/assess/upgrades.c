@@ -105,11 +105,13 @@ static void add_remedies(const struct listing *listing)
     }
 }
 
-/* A cluster has one witness and one home. Pools of several sizes are alternatives. */
+/* A cluster has one witness and one home. Pools of several sizes are alternatives, like timeouts
+ * of several lengths. */
 static bool are_alternatives(const struct cs_candidate *a, const struct cs_candidate *b)
 {
     return a->remedy == b->remedy && (a->remedy == CS_R_WITNESS || a->remedy == CS_R_STANDBY ||
-                                      a->remedy == CS_R_FAILBACK_ON);
+                                      a->remedy == CS_R_FAILBACK_ON ||
+                                      a->remedy == CS_R_TOLERANCE || a->remedy == CS_R_IO_TIMEOUT);
 }
 
 /* The place of the upgrade that stands for the candidate; the count if there is none. */
@@ -505,6 +507,8 @@ struct cs_price cs_upgrades_price(struct cs_arena *arena, const struct cs_upgrad
         if (cs_has_upgrade(set, i)) {
             sum.purchases += upgrades->list[i].price.purchases;
             sum.unpriced += upgrades->list[i].price.unpriced;
+            sum.bulk += upgrades->list[i].price.bulk;
+            sum.work += upgrades->list[i].price.work;
             sum.cents += upgrades->list[i].price.cents;
             has_price = has_price || upgrades->list[i].price.text != NULL;
         }

@@ -285,11 +285,7 @@ static bool set_prices(struct cs_arena *arena, const struct cs_design *design,
             }
             quote = (struct cs_quote){0};
         }
-        const int unpriced = (quote.own == NULL ? it->purchases - it->buys_included : 0) +
-                             (it->buys_included && quote.included == NULL);
-        const bool is_free = quote.own != NULL && quote.cents == 0 && unpriced == 0;
-        recipes->list[i].price = (struct cs_price){
-            .purchases = is_free ? 0 : it->purchases, .unpriced = unpriced, .cents = quote.cents};
+        recipes->list[i].price = cs_price_from(quote, it);
         recipes->list[i].bought_with = cs_bought_with(it, quote);
     }
     return true;

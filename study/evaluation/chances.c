@@ -41,6 +41,13 @@ void cs_weigh_design(struct cs_case_question *question, const struct cs_design_c
     }
 }
 
+void cs_set_likely(struct cs_goal_standing *standing, const struct cs_goal *goal, double likely_us)
+{
+    CS_ASSERT(goal->kind == CS_GOAL_AVAILABILITY);
+    standing->likely_us = standing->result == CS_TARGET_MISSED ? 0.0 : likely_us;
+    standing->is_unlikely = standing->likely_us > (double)goal->allowed;
+}
+
 struct cs_chances cs_chances_of(struct cs_arena *arena, const struct cs_design_cases *design)
 {
     const struct cs_goals *goals = design->goals;

@@ -27,6 +27,9 @@ int cs_misses_in(const struct cs_design_cases *design, size_t goal, size_t i);
 /* Considers the inputs of all its subjects, and of takeovers, as the one to measure. */
 void cs_weigh_design(struct cs_case_question *question, const struct cs_design_cases *design);
 
+/* Sets `likely_us` and `is_unlikely` of a goal for availability. */
+void cs_set_likely(struct cs_goal_standing *standing, const struct cs_goal *goal, double likely_us);
+
 /* The lists are the arena's. */
 struct cs_chances cs_chances_of(struct cs_arena *arena, const struct cs_design_cases *design);
 

@@ -133,6 +133,7 @@ static void walk_standing(struct cs_memo_walk *walk, struct cs_goal_standing *it
     for (int type = 0; type <= CS_AFTER_TYPES; type++) {
         struct cs_single_standing *after = type < CS_AFTER_TYPES ? &it->after[type] : &it->all;
         after->worst = cs_memo_text(walk, after->worst);
+        after->common.title = cs_memo_text(walk, after->common.title);
         after->failure = NULL;
         after->outage = NULL;
     }

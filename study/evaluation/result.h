@@ -44,6 +44,10 @@ static inline bool cs_is_nearer(const struct cs_single_standing *from,
 struct cs_goal_standing {
     enum cs_target_result result; /* MET, MISSED or UNDECIDED; NONE: nothing tests it */
     struct cs_estimate value;     /* in the unit of `allowed`; of single failures the worst */
+    /* Of an availability that isn't missed: the downtime that half of the plausible cases don't
+     * exceed, and whether that is too much. 0 and false in a screening. */
+    double likely_us;
+    bool is_unlikely;
     /* The rest is not for availability. `after` is for the goal's `types`. */
     struct cs_single_standing all, after[CS_AFTER_TYPES];
     const char *const *missed_by; /* titles of the failures that were simulated, the worst first */
@@ -51,6 +55,18 @@ struct cs_goal_standing {
     const char *operators_lost; /* "Site B": they or the cameras fail with it, so no server can
                                    help; NULL */
 };
+
+/* Whether people are told that the goal is met. */
+static inline bool cs_is_likely_met(const struct cs_goal_standing *standing)
+{
+    return standing->result == CS_TARGET_MET && !standing->is_unlikely;
+}
+
+/* Whether it is met with the design's failure rates, but not in most plausible cases. */
+static inline bool cs_is_probably_missed(const struct cs_goal_standing *standing)
+{
+    return standing->result == CS_TARGET_MET && standing->is_unlikely;
+}
 
 /* Whether the goal is missed only where no server can help. */
 static inline bool cs_is_inevitable(const struct cs_goal_standing *standing)
@@ -86,6 +102,15 @@ static inline bool cs_leaves_cameras_dark(const struct cs_goal_standing *standin
         does = does || standings[g].all.dark_servers > 0;
     }
     return does;
+}
+
+static inline size_t cs_count_likely_met(const struct cs_goal_standing *standings, size_t count)
+{
+    size_t found = 0;
+    for (size_t g = 0; g < count; g++) {
+        found += cs_is_likely_met(&standings[g]);
+    }
+    return found;
 }
 
 static inline size_t cs_count_standings(const struct cs_goal_standing *standings, size_t count,

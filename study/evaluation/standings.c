@@ -53,6 +53,8 @@ struct mark {
     double per_year;              /* misses by all of them; 0: they have no rate */
     bool is_always_out;
     bool takes_control_room;
+    bool is_common_cause; /* `outage.missed` then says that it exceeds the limit */
+    bool loses_recordings;
     bool is_vacuous; /* the design leaves out the part by which it would do harm */
     const struct cs_weak_failure *failure; /* in the table, like `source`; NULL */
     const struct cs_weak_outage *source;
@@ -102,6 +104,9 @@ static void add_mark(struct cs_single_standing *standing, const struct mark *mar
             .lasts = mark->outage.lasts,
             .recovery = mark->outage.recovery,
             .at_most = mark->outage.at_most,
+            .fate = mark->outage.fate,
+            .common = standing->common,
+            .loses_recordings = mark->loses_recordings,
             .is_narrow = !mark->outage.missed && is_close,
             .tasks = is_forced ? mark->outage.tasks : 0};
     }
@@ -115,6 +120,17 @@ static void add_mark(struct cs_single_standing *standing, const struct mark *mar
     standing->misses += mark->outage.missed ? mark->per_year - mark->of_others : 0.0;
 }
 
+static void add_common_cause(struct cs_common_excess *common, const struct mark *mark)
+{
+    const double per_year = mark->per_year - mark->of_others;
+    if (mark->outage.missed) {
+        common->title = common->count == 0 || per_year > common->most ? mark->title : common->title;
+        common->most = per_year > common->most ? per_year : common->most;
+        common->per_year += per_year;
+        common->count += mark->count;
+    }
+}
+
 /* Without a mark, nothing tests the goal. */
 static void judge(struct cs_arena *arena, const struct cs_goals *goals, size_t goal,
                   struct mark *marks, size_t count, struct cs_judged judged)
@@ -123,6 +139,11 @@ static void judge(struct cs_arena *arena, const struct cs_goals *goals, size_t g
     const char **titles = CS_NEW_ARRAY(arena, const char *, count + 1);
     sort(marks, count);
     for (const struct mark *mark = marks; mark < marks + count; mark++) {
+        if (mark->is_common_cause) {
+            add_common_cause(&standing->all.common, mark);
+            add_common_cause(&standing->after[mark->type].common, mark);
+            continue;
+        }
         /* The age of a backup is no matter of chance. */
         bool is_close = goals->tests[goal] != CS_TEST_BACKUPS &&
                         cs_is_close_to_limit(mark->outage.lasts ? mark->outage.at_most
@@ -166,7 +187,9 @@ static double missed_after(const struct cs_weak_search *search,
     double sum = 0.0;
     for (size_t i = 0; i < search->count; i++) {
         const struct cs_weak_failure *failure = &search->failures[i];
-        sum += failure->after == type ? cs_missed_per_year(failure, service) : 0.0;
+        sum += failure->after == type && !failure->is_common_cause
+                   ? cs_missed_per_year(failure, service)
+                   : 0.0;
     }
     return sum;
 }
@@ -194,8 +217,10 @@ static const struct cs_weak_service *most_missed(const struct cs_weak_search *se
 static struct mark mark_of(const struct cs_weak_failure *failure, const struct cs_subject *subject,
                            const struct cs_goal *goal)
 {
-    const struct mark none = {
-        .title = failure->title, .type = cs_judged_type(failure), .count = failure->stands_for};
+    const struct mark none = {.title = failure->title,
+                              .type = cs_judged_type(failure),
+                              .count = failure->stands_for,
+                              .is_common_cause = failure->is_common_cause};
     struct mark worst = none;
     double per_year = 0.0;
     for (size_t place = 0; place < failure->n_outages; place++) {
@@ -210,7 +235,8 @@ static struct mark mark_of(const struct cs_weak_failure *failure, const struct c
         mark.outage = *it;
         mark.failure = failure;
         mark.source = it;
-        mark.outage.missed = failure->planned ? it->longest > goal->allowed : it->missed;
+        mark.outage.missed = failure->planned ? it->longest > goal->allowed
+                                              : it->missed || it->is_excused;
         if (goal->unstored != NULL) {
             cs_deduct_edge_storage(&mark.outage, mark.type);
         }
@@ -254,8 +280,11 @@ static size_t mark_outages(const struct cs_weak_search *search, const struct cs_
             marks[count] = mark_of(failure, &own, goal);
         } else {
             marks[count] = mark_of(failure, subject, goal);
-            marks[count].of_others = marks[count].per_year -
-                                     cs_missed_per_year(failure, worst[marks[count].type]);
+            marks[count].of_others = failure->is_common_cause
+                                         ? 0.0
+                                         : marks[count].per_year -
+                                               cs_missed_per_year(failure,
+                                                                  worst[marks[count].type]);
         }
         if (is_always_out) {
             marks[count] = (struct mark){.title = "No failure",
@@ -329,7 +358,8 @@ static void count_dark_servers(const struct cs_weak_search *search, size_t place
                                struct cs_single_standing *standing)
 {
     const struct cs_weak_failure *failure = &search->failures[place];
-    if (standing->result != CS_TARGET_MET || failure->spares_live_video) {
+    if (standing->result != CS_TARGET_MET || failure->spares_live_video ||
+        failure->is_common_cause) {
         return;
     }
     size_t dark = 0;
@@ -356,6 +386,35 @@ static void find_partial_video(const struct cs_weak_search *search, const struct
     }
 }
 
+/* A limit for lost video also covers what is stored. Returns the number of marks that it adds. */
+static size_t mark_recordings(struct cs_arena *arena, const struct cs_design *design,
+                              const struct cs_subject *subject, const struct cs_goal *goal,
+                              struct mark *mark)
+{
+    const char *first = NULL;
+    size_t count = 0;
+    for (size_t s = 0; goal->unstored != NULL && (goal->types >> CS_AFTER_STORAGE & 1) != 0 &&
+                       s < subject->n_services;
+         s++) {
+        const struct cs_component *it = cs_recorder_of_service(design, subject->services[s]);
+        if (it != NULL && !it->recorder.has_second_copy && count++ == 0) {
+            first = it->computer == CS_NONE ? it->name : design->computers[it->computer].name;
+        }
+    }
+    if (count > 0) {
+        *mark = (struct mark){.title = CS_FILLED(arena, cs_languages[0],
+                                                 CS_T_FINDING_VIDEO_DESTROYED, {"name", first}),
+                              .type = CS_AFTER_STORAGE,
+                              .outage = {.longest = CS_TIME_MAX,
+                                         .lasts = true,
+                                         .missed = true,
+                                         .recovery = CS_RECOVERY_NONE},
+                              .count = count,
+                              .loses_recordings = true};
+    }
+    return count > 0;
+}
+
 static void stand_in_outages(struct cs_arena *arena, const struct cs_goals *goals,
                              const struct cs_weak_search *search, enum cs_goal_test test,
                              struct cs_judged judged)
@@ -363,11 +422,13 @@ static void stand_in_outages(struct cs_arena *arena, const struct cs_goals *goal
     if (search == NULL || !cs_goals_have(goals, test)) {
         return;
     }
-    struct mark *marks = CS_NEW_ARRAY(arena, struct mark, search->count + 1);
+    struct mark *marks = CS_NEW_ARRAY(arena, struct mark, search->count + 2);
     for (size_t g = 0; g < goals->count; g++) {
         const struct cs_goal *goal = &goals->list[g];
         if (goals->tests[g] == test) {
             size_t count = mark_outages(search, &goals->subjects[goal->subject], goal, marks);
+            count += mark_recordings(arena, search->scenario->design,
+                                     &goals->subjects[goal->subject], goal, &marks[count]);
             judge(arena, goals, g, marks, count, judged);
             if (cs_service_class_of(goals->subjects[goal->subject].services[0]) ==
                 CS_SERVICE_VIDEO) {
@@ -420,11 +481,13 @@ static void stand_in_backups(struct cs_arena *arena, const struct cs_goals *goal
                                                 .lasts = loss->most == CS_TIME_MAX,
                                                 .missed = loss->most > goals->list[g].allowed},
                                      .count = 1,
+                                     .is_common_cause = loss->failure->is_common_cause,
                                      .per_year = loss->per_year};
         }
         judge(arena, goals, g, marks, catalogue->count, judged);
         struct cs_goal_standing *standing = &judged.standings[g];
-        standing->all.misses = rate.restored + rate.destroyed; /* as in a campaign */
+        const double misses = rate.restored + rate.destroyed - standing->all.common.per_year;
+        standing->all.misses = standing->result == CS_TARGET_MISSED && misses > 0.0 ? misses : 0.0;
         standing->after[CS_AFTER_OTHER].misses = standing->all.misses;
         if (losses.is_unknown && standing->result == CS_TARGET_MET) {
             standing->all.result = standing->after[CS_AFTER_OTHER].result = CS_TARGET_UNDECIDED;
@@ -512,6 +575,7 @@ struct cs_goal_standing *cs_standings_copy(struct cs_arena *arena,
             struct cs_single_standing *it = type < CS_AFTER_TYPES ? &copy[g].after[type]
                                                                   : &copy[g].all;
             it->worst = cs_arena_strdup(arena, it->worst);
+            it->common.title = cs_arena_strdup(arena, it->common.title);
             it->failure = NULL;
             it->outage = NULL;
         }

@@ -402,6 +402,14 @@ static void cover_by_others(const struct maker *m)
     }
 }
 
+double cs_share_of_fate(const struct cs_design *design, const struct cs_failure *failure,
+                        enum cs_data_fate fate)
+{
+    return failure->repaired_as == NULL
+               ? 0.0
+               : cs_share_that_needs_restore(design, failure->repaired_as, fate == CS_DATA_WORST);
+}
+
 bool cs_failure_is_unrated(const struct cs_failure *failure)
 {
     return !failure->planned && failure->hazard == NULL && !failure->covered;
@@ -454,8 +462,13 @@ const struct cs_catalogue *cs_catalogue_of(struct cs_arena *arena, const struct 
     cover_by_others(&m);
     add_remedies(&m);
     for (size_t i = 0; i < catalogue->count; i++) {
-        catalogue->list[i].after = type_of(arena, design, &catalogue->list[i]);
-        cs_name_failure(arena, &catalogue->list[i]);
+        struct cs_failure *it = &catalogue->list[i];
+        it->after = type_of(arena, design, it);
+        /* What a design describes as a failure of its own is one failure, whatever it takes. */
+        it->is_common_cause = it->type != NULL &&
+                              (it->hazard == NULL || it->hazard->kind != CS_NONE) &&
+                              cs_takes_redundant_parts(design, it->fault.steps);
+        cs_name_failure(arena, it);
     }
     catalogue->left_out = cs_left_out_of(arena, design, &catalogue->n_left_out);
     return catalogue;

@@ -2,6 +2,7 @@
 #ifndef CS_STUDY_CATALOGUE_H
 #define CS_STUDY_CATALOGUE_H
 
+#include "models/actions/restores.h"
 #include "study/faults/faults.h"
 #include "study/variant.h"
 
@@ -24,6 +25,9 @@ struct cs_failure {
      * design's own that is named after it ("SystemCrash of SQL1"), or as the failure of its host or
      * network. */
     bool covered;
+    /* It takes all of some redundant parts at once, such as both switches of a network. */
+    bool is_common_cause;
+    enum cs_data_fate fate;      /* in a run with its repair; CS_DATA_INTACT in a catalogue */
     const struct cs_fault *type; /* among the part's faults; NULL: only a failure process has it */
 };
 
@@ -43,6 +47,20 @@ struct cs_catalogue {
 /* Lists what can fail after an undisturbed start. Each of the design's failure processes that has a
  * rate belongs to exactly one failure. Everything is the arena's or the design's. */
 const struct cs_catalogue *cs_catalogue_of(struct cs_arena *arena, const struct cs_design *design);
+
+/* A copy whose databases meet that fate when it is repaired. */
+static inline struct cs_failure cs_with_fate(const struct cs_failure *failure,
+                                             enum cs_data_fate fate)
+{
+    struct cs_failure copy = *failure;
+    copy.fate = fate;
+    return copy;
+}
+
+/* The share of the times, 0 to 1, in which its databases meet the fate, which is not
+ * CS_DATA_INTACT. */
+double cs_share_of_fate(const struct cs_design *design, const struct cs_failure *failure,
+                        enum cs_data_fate fate);
 
 /* Whether it is a failure that campaigns leave out, because nothing says when it happens. */
 bool cs_failure_is_unrated(const struct cs_failure *failure);

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "models/actions/strikes.h"
 #include "models/pending.h"
 #include "models/run.h"
 
@@ -15,10 +16,11 @@ enum { MOST_EVENTS = 50000 }; /* so that constant packet loss stays fast */
  * database. Of a component only `waiting` is of interest. */
 struct watched {
     const char *subject;
-    bool works, worked; /* now; at the usual end */
-    bool was_lost;      /* before the usual end */
-    cs_time changed;    /* when it first did after the usual end; 0: never */
-    cs_time waiting;    /* since when it has been without what it needs */
+    bool works, worked;                             /* now; at the usual end */
+    bool was_lost;                                  /* before the usual end */
+    bool is_online, refuses_writes, refuses_access; /* of a database */
+    cs_time changed; /* when it first did after the usual end; 0: never */
+    cs_time waiting; /* since when it has been without what it needs */
 };
 
 struct probe {
@@ -84,14 +86,28 @@ static void see_component(struct probe *probe, const struct cs_record *record)
     }
 }
 
+static void see_database(struct probe *probe, const struct cs_record *record)
+{
+    struct watched *it = watched(probe, record->subject);
+    if (record->kind == CS_KIND_STATE) {
+        it->is_online = strcmp(record->to, "ONLINE") == 0;
+    } else if (cs_same_text(record->what, "Writes")) {
+        it->refuses_writes = cs_same_text(record->to, "refused");
+    } else if (cs_same_text(record->what, "Access")) {
+        it->refuses_access = cs_same_text(record->to, "refused");
+    }
+    see_work(probe, record, it->is_online && !it->refuses_writes && !it->refuses_access);
+}
+
 static void see(void *argument, const struct cs_record *record)
 {
     struct probe *probe = argument;
     if (record->kind == CS_KIND_WORK) {
         probe->has_clients = probe->has_clients || begins(record->subject, "client/");
         see_work(probe, record, strcmp(record->to, "working") == 0);
-    } else if (record->kind == CS_KIND_STATE && begins(record->subject, "database/")) {
-        see_work(probe, record, strcmp(record->to, "ONLINE") == 0);
+    } else if ((record->kind == CS_KIND_STATE || record->kind == CS_KIND_SET) &&
+               begins(record->subject, "database/")) {
+        see_database(probe, record);
     } else if (record->kind == CS_KIND_STATE && begins(record->subject, "component/")) {
         see_component(probe, record);
     }
@@ -115,13 +131,32 @@ static cs_time longest_limit(const struct cs_design *design)
     return longest;
 }
 
+/* A fault is followed for as long as its repair can take, but for a month at most. */
+static cs_time look_ahead(const struct cs_scenario *scenario)
+{
+    const cs_time month = 30 * CS_DAY;
+    const struct cs_design *design = scenario->design;
+    cs_time longest = cs_look_ahead(design);
+    for (const struct cs_hazard *it = design->hazards; it < design->hazards + design->n_hazards;
+         it++) {
+        const cs_time repair = it->n_repairs == 0 ? 0 : cs_slowest_repair(design, it);
+        for (int i = 0; repair > longest && i < scenario->n_actions; i++) {
+            const struct cs_action_spec *action = &scenario->actions[i];
+            if (action->verb == it->steps->verb && cs_is_same_thing(action, it->steps)) {
+                longest = repair;
+            }
+        }
+    }
+    return longest < month ? longest : month;
+}
+
 cs_time cs_what_if_until(struct cs_arena *arena, const struct cs_scenario *scenario, cs_time last)
 {
     const struct cs_design *design = scenario->design;
     const cs_time recycle = delay(design, CS_P_APP_POOL_RECYCLE);
     struct probe probe = {.arena = arena, .design = design, .usual_end = scenario->until};
     const struct cs_run_options options = {.seed = scenario->seed,
-                                           .until = last + cs_look_ahead(design),
+                                           .until = last + look_ahead(scenario),
                                            .outages_only = true,
                                            .sink = see,
                                            .sink_argument = &probe,

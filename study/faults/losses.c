@@ -20,6 +20,11 @@ static int by_gravity(const void *a, const void *b)
     return (left->failure > right->failure) - (left->failure < right->failure);
 }
 
+static bool is_stall(const struct cs_failure *failure)
+{
+    return failure->repaired_as != NULL && cs_hazard_is_stall(failure->repaired_as);
+}
+
 struct cs_failure_losses cs_failure_losses_of(struct cs_arena *arena,
                                               const struct cs_catalogue *catalogue,
                                               const struct cs_service_target *target)
@@ -34,8 +39,11 @@ struct cs_failure_losses cs_failure_losses_of(struct cs_arena *arena,
             list[i] = (struct cs_failure_loss){.failure = failure};
             continue;
         }
-        const struct cs_data_loss loss = cs_data_loss_after(design, target, failure->fault.steps,
-                                                            failure->fault.n_steps);
+        const struct cs_data_loss loss = is_stall(failure)
+                                             ? (struct cs_data_loss){0}
+                                             : cs_data_loss_after(design, target,
+                                                                  failure->fault.steps,
+                                                                  failure->fault.n_steps);
         const struct cs_loss_rate rate = failure->hazard == NULL
                                              ? (struct cs_loss_rate){0}
                                              : cs_hazard_loss_rate(design, target, failure->hazard);

@@ -85,6 +85,9 @@ void cs_name_failure(struct cs_arena *arena, struct cs_failure *failure)
         const char *other = fault == NULL ? NULL : in_brackets(arena, fault->title, kind);
         const char *synonym = fault == NULL ? NULL : synonym_of(fault);
         failure->subject = other == NULL ? part : cs_arena_printf(arena, "%s, %s", part, other);
+        if (failure->is_common_cause) {
+            failure->subject = cs_with_redundant_parts(arena, failure->subject, fault->action.verb);
+        }
         failure->label = synonym == NULL ? kind : with_initial(arena, synonym, true);
         kind = with_initial(arena, failure->label, false);
     }

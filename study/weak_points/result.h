@@ -80,6 +80,7 @@ struct cs_weak_outage {
     bool lasts;                /* it is still unavailable then */
     cs_time limit;             /* of its target after such a failure; 0: none, or not judged */
     bool missed;               /* in any run and placement */
+    bool is_excused;           /* it would be, but its failure is a common cause */
     /* The rest is only set in the outages of a struct cs_weak_failure. Each of those is the worst
      * of all runs and placements, and has its own replay: */
     const struct cs_placement *placement;
@@ -94,6 +95,9 @@ struct cs_weak_outage {
     double share, lasting_share, missed_share;
     cs_time at_most;   /* of one that meets a limit: the longest, with its repair if it lasts */
     cs_task_set tasks; /* of an operator, which end it by then */
+    /* CS_DATA_RESTORED: `at_most` includes a restore, and is known even if it misses the limit.
+     * CS_DATA_WORST: the failure can leave no backup, so that the outage never ends. */
+    enum cs_data_fate fate;
     double downtime_per_year; /* with repair times, in all placements; 0: unknown */
 };
 
@@ -107,6 +111,7 @@ struct cs_weak_failure {
     const char *part;           /* the name of what fails; NULL: several things do */
     const char *group;          /* of the heat map: "Cluster1", "Storage", "SQL Server" */
     bool planned;
+    bool is_common_cause;   /* it takes all of some redundant parts at once, and misses no limit */
     bool passes;            /* it is known to need no repair */
     bool spares_live_video; /* of the servers whose recording it stops */
     enum cs_failure_type after;
@@ -122,6 +127,14 @@ struct cs_weak_failure {
     bool missed; /* a target */
 };
 
+/* The common causes that exceed a limit. They are no single failures, so the limit can be met. */
+struct cs_common_excess {
+    const char *title; /* of the most frequent; NULL: there is none */
+    size_t count;
+    double per_year; /* how often all of them exceed it; 0: none has a rate */
+    double most;     /* how often that one does */
+};
+
 /* How a design stands with a limit after the single failures of one type, or after all. */
 struct cs_single_standing {
     enum cs_target_result result; /* NONE: no such failure tests it, or it has no limit for them */
@@ -131,7 +144,8 @@ struct cs_single_standing {
     cs_time value;                /* its longest outage, or its loss of data */
     bool lasts;                   /* that outage lasts until somebody acts; all data is lost */
     enum cs_recovery recovery;    /* of that outage */
-    cs_time at_most;    /* of one that meets the limit: the longest, with its repair if it lasts */
+    cs_time at_most; /* of one that meets the limit: the longest, with its repair if it lasts */
+    enum cs_data_fate fate; /* of that outage */
     cs_task_set tasks;  /* of an operator: a met limit needs them, or they force the outage's end */
     bool is_narrow;     /* the limit for outages is met, but a rare run may miss it */
     bool is_always_out; /* also without a failure */
@@ -143,6 +157,8 @@ struct cs_single_standing {
      * one failure leaves without a replacement for longer than a limit that is met. */
     size_t dark_servers;
     double misses; /* a year, on the worst server, after the failures that have a rate */
+    struct cs_common_excess common;
+    bool loses_recordings; /* the worst failure destroys the only copy of a server's recordings */
     /* The worst in the table, as long as that exists; NULL: no failure interrupts the service. */
     const struct cs_weak_failure *failure;
     const struct cs_weak_outage *outage;
@@ -258,7 +274,10 @@ struct cs_weak_loss {
     const char *after;        /* "server failure", if the limit is only for such; else NULL */
     const char *unstored; /* "footage", which an outage keeps from being stored; NULL: a database */
     bool is_missed;
-    bool lasts;          /* it is lost until somebody acts; `most` is then CS_TIME_MAX */
+    bool lasts;            /* it is lost until somebody acts; `most` is then CS_TIME_MAX */
+    bool loses_recordings; /* all that a server has stored, which has no second copy */
+    bool has_gap;          /* beside that, the members above describe a gap in the recording */
+    struct cs_common_excess common;
     const char *premise; /* a sentence: what a met target assumes about the backups; may be NULL */
 };
 

@@ -32,13 +32,28 @@ static bool is_tested(const struct cs_weak_search *search, const struct cs_subje
     return any;
 }
 
+/* Lost recordings must not hide a gap in the recording that misses the limit, too. */
+static const struct cs_single_standing *worst_gap(const struct cs_goal_standing *standing)
+{
+    const struct cs_single_standing *worst = &standing->all;
+    for (int type = 0; standing->all.loses_recordings && type < CS_AFTER_TYPES; type++) {
+        const struct cs_single_standing *it = &standing->after[type];
+        if (it->result == CS_TARGET_MISSED && !it->loses_recordings &&
+            (worst->loses_recordings ||
+             (!worst->lasts && (it->lasts || it->value > worst->value)))) {
+            worst = it;
+        }
+    }
+    return worst;
+}
+
 static struct cs_weak_loss loss_of(const struct cs_weak_search *search,
                                    const struct cs_goals *goals, size_t g,
                                    const struct cs_goal_standing *standing)
 {
     const struct cs_goal *goal = &goals->list[g];
     const struct cs_subject *subject = &goals->subjects[goal->subject];
-    const struct cs_single_standing *it = &standing->all;
+    const struct cs_single_standing *it = worst_gap(standing);
     const bool is_missed = it->result == CS_TARGET_MISSED;
     const unsigned types = subject->target->loss_after;
     return (struct cs_weak_loss){
@@ -53,6 +68,9 @@ static struct cs_weak_loss loss_of(const struct cs_weak_search *search,
         .unstored = goal->unstored,
         .is_missed = is_missed,
         .lasts = it->lasts && is_missed,
+        .loses_recordings = standing->all.loses_recordings,
+        .has_gap = !it->loses_recordings,
+        .common = standing->all.common,
         .premise = cs_backup_premise(goals, g, search->scenario->design, standing)};
 }
 

@@ -77,18 +77,20 @@ static void explain(const struct cs_weak_search *search, const struct cs_class_m
     const unsigned limits = rarely_exceeded(sizing, service);
     for (int given = 0; given < CS_AFTER_MAINTENANCE; given++) {
         const unsigned types = types_of(target, limits & 1U << given);
-        bool is_met = types != 0 && exceeded(service, given) < RARE_PER_YEAR;
-        double misses = 0.0;
+        bool is_met = types != 0;
+        double misses = 0.0, common = 0.0;
         for (enum cs_failure_type type = 0; type < CS_AFTER_MAINTENANCE; type++) {
             if ((types >> type & 1) != 0) {
                 const struct cs_single_standing it = cs_stand_after(
                     search->arena, search, &subject, type, cs_outage_limit(target, type));
                 is_met = is_met && it.result != CS_TARGET_MISSED && !it.is_narrow;
                 misses += it.misses;
+                common += it.common.per_year;
             }
         }
+        set_frequency(sizing, service, given, misses + common);
+        is_met = is_met && exceeded(service, given) - common < RARE_PER_YEAR;
         service->target.met_alone |= (unsigned)is_met << given;
-        set_frequency(sizing, service, given, misses);
     }
 }
 

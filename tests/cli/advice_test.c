@@ -93,6 +93,7 @@ static int check_each(const char *command, const cJSON *result, const char *key)
     const cJSON *list = cJSON_GetObjectItem(result, "recommendations");
     const cJSON *advice = NULL;
     double last = 1e18, fixes = 1e18;
+    bool was_free = false;
     cr_assert(cJSON_IsArray(list), "%s", command);
     cJSON_ArrayForEach(advice, list)
     {
@@ -122,9 +123,12 @@ static int check_each(const char *command, const cJSON *result, const char *key)
                       (saved > 0 && saved + harm_of(result, changed, key) >= before - after),
                   "%s", repeated);
         if (is_of_first) {
-            cr_expect(number_of(advice, "targetsFixed") < fixes || before - after <= last,
+            /* A cheaper one comes first if it saves three quarters as much, or is free. */
+            cr_expect(number_of(advice, "targetsFixed") < fixes ||
+                          (before - after) * 3 / 4 <= last + 1 || (fixes > 0 && was_free),
                       "%s: the best is not first", repeated);
             last = before - after;
+            was_free = number_of(advice, "purchases") == 0;
             fixes = number_of(advice, "targetsFixed");
         }
         cJSON_Delete(changed);
@@ -334,7 +338,7 @@ Test(advice, a_campaign_finds_what_helps_only_against_overlapping_failures)
 Test(advice, a_campaign_says_once_that_no_change_meets_the_target)
 {
     struct outcome *outcome = shell(
-        "for target in 99.999 99.96; do @ campaign " LIBRARY "designs/xprotect.json --years 100 "
+        "for target in 99.999 99.95; do @ campaign " LIBRARY "designs/xprotect.json --years 100 "
         "--target \"Log in=$target%\" --report r.md >o; "
         "grep -c 'none alone meets a missed target' r.md; grep -c 'No further target' r.md; done");
     cr_expect_str_eq(outcome->out, "1\n0\n0\n1\n", "%s%s", outcome->out, outcome->err);
@@ -344,8 +348,8 @@ Test(advice, a_campaign_says_once_that_no_change_meets_the_target)
 Test(advice, names_a_single_point_of_failure)
 {
     expect_titles(LIBRARY "xprotect/xp-disk-lost.json",
-                  "Protect disk Data with RAID, and keep backups elsewhere\n");
-    expect_titles(GUIDE "--fault FailStorage --fault 'RepairStorage after 5m'",
+                  "Keep a second copy of disk Data on other storage, and backups elsewhere\n");
+    expect_titles(GUIDE "--fault FailStorage --fault 'RepairStorage after 15m'",
                   "Mirror the shared storage to a second array, with a witness\n"
                   "Start SQL Server (SQLCLUSTER) manually right after the repair\n");
 }

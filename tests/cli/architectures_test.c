@@ -14,7 +14,7 @@ Test(architectures, the_cheapest_way_that_meets_the_targets_is_chosen)
 {
     expect_is(SERVER COMPARE "--target 'Log in=99.5%' " CHOICE, 0,
               "[\"single-server\",\"price\",null]\n");
-    expect_has(COMPARE "--target 'Log in=99.975%' --price architecture:failover-pair=9000 --price "
+    expect_has(COMPARE "--target 'Log in=99.97%' --price architecture:failover-pair=9000 --price "
                        "architecture:cluster=8000 --price mirror=500 --price monitoring=1 " CHOICE,
                0, "[\"cluster\",\"price\",\"time between ");
 }
@@ -118,7 +118,7 @@ Test(architectures, a_prohibition_covers_what_the_draft_has_not_bought_yet)
 Test(architectures, a_plan_keeps_only_the_redundancy_that_its_targets_need)
 {
     expect_is(
-        "@ init design d.json --template xprotect --mirror --target 'Log in=99.97%' >o; " COMPARE
+        "@ init design d.json --template xprotect --mirror --target 'Log in=99.958%' >o; " COMPARE
             LEAN
         "--json | jq -c '.architectures | [.choice, (.ways[] | select(.present) | .price)]'",
         0, "[\"cluster\",\"32\"]\n");
@@ -263,13 +263,14 @@ Test(architectures, assess_changes_it_if_nothing_else_meets_a_target)
 }
 
 #define MIRROR_ONLY                                                                                \
-    "--target 'Log in=99.975%' --forbid controller --forbid node --forbid switch --price "         \
+    "--target 'Log in=99.965%' --forbid controller --forbid node --forbid switch --price "         \
     "'mirror=EUR 18,000' --set Assessment.Owned=true "
 
 Test(architectures, assess_names_the_risk_of_a_pair_and_guesses_no_cost)
 {
     expect_has(CLUSTER ASSESS "--target 'Log in=99.96%' --width 900 >o; tr -s ' ' <o", 0,
-               "Standard 5 purchases 1 of 1\n Failover pair Express 2 purchases 1 of 1\n");
+               "Standard 5 purchases and work 1 of 1\n Failover pair, 1 change Express 2 purchases "
+               "and work 1 of 1\n");
     expect_has("cat o", 0, "A network failure can lose changes by split brain");
 }
 

@@ -77,7 +77,7 @@ Test(assess, a_limit_that_the_place_of_the_operators_defeats_says_so)
 Test(assess, the_cheapest_choice_names_the_unpriced_purchases_that_help)
 {
     expect_is(XPROTECT
-              "@ assess d.json --years 100 --jobs 1 --target 'Log in=99.96%' --forbid node "
+              "@ assess d.json --years 100 --jobs 1 --target 'Log in=99.95%' --forbid node "
               "--forbid monitoring "
               "--price 'controller=EUR 6,000' --json | jq -r .summary.choice | grep -o -e "
               "mirror -e standby",
@@ -86,17 +86,18 @@ Test(assess, the_cheapest_choice_names_the_unpriced_purchases_that_help)
 
 Test(assess, a_narrowly_met_target_depends_on_the_assumed_rates)
 {
-    expect_is(DESIGN ASSESS FEW "--target App=99.98% --save s.json | tr -s ' \\n' ' ' >o; grep -o "
-                                "-e 'other plausible failure rates' -e 'target is met in . of 10' "
-                                "-e 'saved unchanged' o",
-              0, "other plausible failure rates\ntarget is met in 3 of 10\nsaved unchanged\n");
+    expect_is(DESIGN ASSESS FEW
+              "--target App=99.98% --save s.json | tr -s ' \\n' ' ' >o; grep -o "
+              "-e 'probably misses its target' -e 'met in . of 10 plausible cases as designed' "
+              "-e 'saved unchanged' o",
+              0, "probably misses its target\nmet in 3 of 10 plausible cases as designed\n");
 }
 
 Test(assess, footage_that_is_not_recorded_is_not_destroyed)
 {
     expect_is("@ init design d.json --template xprotect >o; @ assess d.json --years 1 --jobs "
-              "1 " ONLY_STANDBY
-              "--target 'Recording=data loss 5m' --json | jq -r '.summary | .sentence, "
+              "1 " ONLY_STANDBY "--set XProtect.SecondCopy=true --target 'Recording=data loss 5m' "
+              "--json | jq -r '.summary | .sentence, "
               ".targets[0].before' | grep -o -e 'all data'  -e 'until "
               "repair'",
               0, "until repair\n");
@@ -199,7 +200,7 @@ Test(assess, only_the_terminal_has_ids_of_prices)
     "@ init design d.json --template xprotect --recording-servers 1 "                              \
     "--failover-recording-servers 0 >o; " ASSESS                                                   \
     "--forbid witness --forbid mirror --forbid switch --forbid monitoring --forbid node "          \
-    "--forbid stay --forbid monitor --target 'Log in=99.96%' --json "
+    "--forbid stay --forbid monitor --target 'Log in=99.94%' --json "
 
 Test(assess, a_target_that_another_use_of_the_budget_meets_is_not_out_of_reach)
 {
@@ -223,7 +224,7 @@ Test(assess, a_step_that_only_an_outage_limit_needs_says_so)
 Test(assess, the_uncertainty_of_few_years_adds_no_step)
 {
     expect_is(DESIGN "for y in 20 100 1000; do @ assess d.json --years $y --forbid node --target "
-                     "App=99.99% --json | jq -r '.steps[].changes[]'; done | xargs echo steps:",
+                     "App=99.98% --json | jq -r '.steps[].changes[]'; done | xargs echo steps:",
               0, "steps: monitoring monitoring monitoring\n");
 }
 
@@ -277,7 +278,7 @@ Test(assess, the_changes_have_a_chance_and_an_input_to_measure)
 {
     expect_is(
         DESIGN ASSESS FEW
-        "--target App=99.987% --price monitoring=100 --json | jq -r .summary.robustness | "
+        "--target App=99.986% --price monitoring=100 --json | jq -r .summary.robustness | "
         "grep -c 'the changes meet the target in [1-9] of 10 .* Find out first: the time between '",
         0, "1\n");
 }

@@ -82,7 +82,7 @@ Test(costs_shown, rivals_are_also_shown_with_the_free_setting_of_the_choice)
 {
     expect_has(
         "@ init design d.json --template xprotect --target 'Log in=99.95%' >o; @ compare d.json "
-        "--architectures --years 1000 --report r.md >o; grep '^| With a free setting' r.md",
+        "--architectures --years 1000 --report r.md >o; grep '^| With an optional change' r.md",
         0, "| met in");
 }
 
@@ -178,16 +178,16 @@ Test(costs_shown, a_target_that_no_server_can_meet_buys_nothing)
                "@ compare d.json --architectures --json >r.json; jq .architectures.choice r.json",
                0, "failover-pair");
     expect_has("@ assess d.json --json | jq .architecture.id", 0, "failover-pair");
-    expect_is(
-        "jq -c '.. | objects | select(.id == \"withFreeSetting\").cells | map(. != \"\")' r.json",
-        0, "[false,false,true,false,true]\n");
+    expect_is("jq -c '.architectures.ways[] | select(.id == \"failover-pair\") | "
+              "[.improvements[].id]' r.json",
+              0, "[\"monitoring\"]\n");
     expect_is("jq '.architectures.ways[] | select(.present).cents' r.json", 0, "5155000\n");
 }
 
 Test(costs_shown, a_free_variant_that_meets_the_same_targets_is_named)
 {
     expect_has(
-        "@ init design d.json --template xprotect --storage iscsi --target 'Log in=99.95%' "
+        "@ init design d.json --template xprotect --storage iscsi --target 'Log in=99.93%' "
         "--target 'Log in=server 3m' >o; @ compare d.json --set Costs.controller=4200 --with "
         "'Storage.Controllers=[A,B]' --with Monitoring.Action=Restart --years 2000 --width 900 "
         "| tee o",

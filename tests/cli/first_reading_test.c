@@ -25,11 +25,12 @@ Test(first_reading, a_sweep_says_with_which_values_a_limit_is_exceeded)
 
 Test(first_reading, a_sweep_tells_overlapping_failures_apart_as_a_campaign_does)
 {
-    expect_is("@ init design d.json --template sql --target 'SQL Server=server 3m' >o; "
-              "for command in campaign 'sweep --vary OperatorReaction=5m,6m'; do "
-              "@ $command d.json --years 2000" WIDE
-              " | grep -c 'outages up to 3 min.*Missed only when failures overlap'; done",
-              0, "1\n1\n");
+    expect_is(
+        "@ init design d.json --template sql --target 'SQL Server=server 3m' >o; "
+        "for command in campaign 'sweep --vary OperatorReaction=5m,6m'; do "
+        "@ $command d.json --years 2000" WIDE
+        " | grep -c 'outages up to 3 min.*Missed only when several parts fail together'; done",
+        0, "1\n1\n");
 }
 
 Test(first_reading, a_what_if_has_one_headline_in_every_format)
@@ -247,7 +248,7 @@ Test(first_reading, weak_points_shows_lost_recording_without_a_target_for_it)
 Test(first_reading, another_architecture_counts_the_changes_that_it_needs)
 {
     expect_status(SERVER "@ assess d.json --years 100" WIDE " >o", 1);
-    expect_has("tr -s ' ' <o", 0, "Failover pair, 1 change Express 3 purchases 2 of 2\n");
+    expect_has("tr -s ' ' <o", 0, "Failover pair, 2 changes Express 3 purchases and work 2 of 2\n");
 }
 
 Test(first_reading, each_of_several_designs_has_a_verdict_on_all_its_targets)
@@ -260,18 +261,20 @@ Test(first_reading, each_of_several_designs_has_a_verdict_on_all_its_targets)
 
 Test(first_reading, a_campaign_recommends_no_purchase_against_overlaps_alone)
 {
-    expect_is(ROOMS "@ campaign d.json --years 2000 --report r.md" WIDE " >s; "
-                    "grep -c '1 of 2 targets missed, and 1 more only when failures overlap' s; "
-                    "grep -c 'failover recording server' r.md",
-              1, "1\n0\n");
+    expect_is(
+        ROOMS
+        "@ campaign d.json --years 2000 --report r.md" WIDE " >s; "
+        "grep -c '1 of 2 targets missed, and 1 more only when several parts fail together' s; "
+        "grep -c 'failover recording server' r.md",
+        1, "1\n0\n");
 }
 
 Test(first_reading, changes_get_no_credit_for_what_was_met_before)
 {
-    expect_has(
-        INIT("--template failover-pair --target 'Log in=5m'") "@ assess d.json --years 50" WIDE
-                                                              " | head -1",
-        0, "The target is out of reach, but it comes closer");
+    expect_has(INIT("--template failover-pair --target 'Log in=5m'") "@ assess d.json --years 50 "
+                                                                     "--forbid switch" WIDE
+                                                                     " | head -1",
+               0, "The target is out of reach, but it comes closer");
 }
 
 Test(first_reading, advice_of_a_campaign_meets_the_limit_that_assess_says_it_meets)
@@ -280,7 +283,7 @@ Test(first_reading, advice_of_a_campaign_meets_the_limit_that_assess_says_it_mee
         INIT("--template xprotect --nodes S --recording-servers 2 --target 'Recording=server "
              "10m'") "@ campaign d.json --years 5000 --report r.md >o; grep -A1 'failover "
                      "recording server' r.md",
-        0, "All targets are then met, unless failures overlap.");
+        0, "All targets are then met, unless several parts fail together.");
 }
 
 Test(first_reading, counts_of_other_targets_are_marked)

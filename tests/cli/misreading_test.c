@@ -51,16 +51,20 @@ Test(misreading, an_outage_that_an_operator_can_end_does_not_wait_for_power)
               0, "log in until Room A has power\n");
 }
 
+#define AT_ONE_PRICE                                                                               \
+    "--forbid shared-storage --price architecture:failover-pair=9 --price "                        \
+    "architecture:availability-group=9 "
+
 Test(misreading, a_choice_names_its_target_and_what_breaks_a_tie)
 {
     expect_is(
         INIT
         "--sites 2 --sql availability-group --control-room A,B --cameras 700 --target 'Log in=site "
         "30m' >o; "
-        "@ compare d.json --architectures --years 100 --forbid shared-storage --report r.md " FIND
+        "@ compare d.json --architectures --years 100 " AT_ONE_PRICE "--report r.md " FIND
         "-e 'wins a tie' -e 'Target: Log in (30 min' -e 'Times are for log-in at'",
         0, "wins a tie\nTarget: Log in (30 min\nTimes are for log-in at\n");
-    expect_is("@ assess d.json --years 100 --forbid shared-storage --report r.md " FIND
+    expect_is("@ assess d.json --years 100 " AT_ONE_PRICE "--report r.md " FIND
               "-e 'does better' -e 'because Milestone documents it' -e 'Failover pair | Standard'",
               0, "Failover pair | Standard\nbecause Milestone documents it\n");
 }
@@ -69,7 +73,7 @@ Test(misreading, misses_by_overlaps_are_counted_apart)
 {
     expect_is("@ init design d.json --template sql --hosts 2 --target '99.98%, server 3m' >o; "
               "@ campaign d.json --years 10000 --width 900 | grep -o '1 of 2 targets.*'",
-              0, "1 of 2 targets missed, and 1 more only when failures overlap.\n");
+              0, "1 of 2 targets missed, and 1 more only when several parts fail together.\n");
 }
 
 Test(misreading, steps_count_the_targets_that_they_meet)
@@ -265,7 +269,7 @@ Test(misreading, without_a_camera_network_no_network_failure_tests_recording)
 
 Test(misreading, an_assessment_names_the_cameras_network_only_if_it_decides)
 {
-    expect_is(INIT "--recording-servers 2 --standby-pool 2 >o; for share in 99.997 99.9; do "
+    expect_is(INIT "--recording-servers 2 --standby-pool 2 >o; for share in 99.995 99.9; do "
                    "@ assess d.json --years 500 --target Recording=$share% --report r.md " FIND
                    "'On network Public' | wc -l; done",
               0, "1\n0\n");

@@ -13,8 +13,8 @@ Test(one_answer, only_single_failures_rank_designs_by_a_limit)
     /* By chance, only the cluster meets an overlap in these years. */
     expect_is(WAYS
               "@ compare w/cluster.json w/failover-pair.json --years 2000 --width 300 | grep -o "
-              "-e 'overlap.* Met$' -e 'Choose design .' | sed 's/,.* / /'",
-              0, "overlap Met\nChoose design A\n");
+              "-e 'together.* Met$' -e 'too close to call' | sed 's/,.* / /'",
+              0, "together Met\ntoo close to call\n");
     /* The virtual server has less downtime in many cases, but always misses the limit. */
     expect_is(
         "@ compare w/availability-group.json w/failover-pair.json w/virtual-server.json --years "
@@ -156,7 +156,7 @@ Test(one_answer, footage_that_only_overlaps_lose_is_called_so)
         "--target 'Recording=data loss 60s after a server failure' >o; "
         "@ campaign d.json --years 1000 --set 'Failures.ComputerHardware.Every=exponential(1y)' "
         "--width 300",
-        0, "Missed only when failures overlap");
+        0, "Missed only when several parts fail together");
 }
 
 Test(one_answer, a_sweep_warns_only_of_a_setting_that_never_has_an_effect)

@@ -172,7 +172,7 @@ Test(recovery, no_design_is_chosen_if_each_misses_a_target_that_another_meets)
     expect_has(
         "@ init design a.json --template xprotect --recording-servers 2 --standby-pool 2 >o; "
         "@ init design b.json --template failover-pair --recording-servers 2 >o; "
-        "@ compare a.json b.json --years 300 --target 'Log in=99.96%' --target Recording=99.99%",
+        "@ compare a.json b.json --years 300 --target 'Log in=99.945%' --target Recording=99.99%",
         0, "Choose by the targets that each design meets");
 }
 

@@ -244,7 +244,7 @@ Test(remedies, have_the_same_id_and_price_in_every_command)
 
 Test(remedies, a_campaign_advises_on_each_target_that_is_missed)
 {
-    expect_is(INIT "--recording-servers 2 --target 'Log in=99.97%' --target 'Recording=99.99%' >o; "
+    expect_is(INIT "--recording-servers 2 --target 'Log in=99.96%' --target 'Recording=99.99%' >o; "
                    "@ campaign d.json " COSTS "--years 200 --report r.json >o; "
                    "jq -r '.recommendations[:2][] | \"\\(.service) \\(.id) \\(.price) "
                    "\\(.targetsFixed)\"' r.json",
@@ -434,7 +434,7 @@ Test(remedies, backup_power_is_bought_for_each_place_that_lacks_it)
 
 Test(remedies, a_purchase_without_a_price_is_named_only_if_it_could_replace_one_with)
 {
-    expect_is("@ init design d.json --template sql --target 'SQL Server=99.975%' >o; " ASSESS
+    expect_is("@ init design d.json --template sql --target 'SQL Server=99.965%' >o; " ASSESS
               "--price controller=6000 " CHEAPER,
               0, "1\n");
     expect_is(ASSESS "--target 'SQL Server=99.9%' --price power=3000 "

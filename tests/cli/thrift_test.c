@@ -30,14 +30,15 @@ Test(thrift, every_architecture_is_tested_against_a_limit_for_hosts)
               0, " 3 To buy Server, failover licence\n");
 }
 
-Test(thrift, assess_and_compare_advise_the_same_free_setting_for_a_narrow_target)
+Test(thrift, assess_and_compare_advise_the_same_change_for_an_unlikely_target)
 {
     expect_status(INIT "--template failover-pair --target 'Log in=99.97%'", 0);
     expect_is("for command in assess 'compare --architectures --forbid sql-licence --forbid "
               "hypervisor-ha'; do @ $command d.json" WIDE
-              " | grep -c 'Advised.* Monitor the services.*(saves 1 h a year; no purchase)'; done",
+              " | grep -c '\\(1\\|Changes\\)  *Monitor the services'; done",
               0, "1\n1\n");
-    expect_lacks("@ assess d.json --target 'Log in=99%' --years 50", 0, "More: ", "Advised");
+    expect_lacks("@ assess d.json --target 'Log in=99%' --years 50", 0,
+                 "More: ", "Monitor the services");
 }
 
 Test(thrift, a_missing_price_does_not_make_a_node_cheaper_than_a_witness)

@@ -144,6 +144,15 @@ export const DOCTORS = {
     everyDraftHasTheSameWays: ofWays(({ present, purchases }) => {
         purchases.push(...present ? [] : [{ id: 'controller' }]);
     }),
+    restoreCountsInYears: ofEach(/ weak-points slow-restore/, 'failures', ({ outages }) => {
+        outages.forEach((/** @type {Json} */ outage) => { outage.downtimePerYear_us = 0; });
+    }),
+    restoreCountsInLimits: ofEach(/ weak-points slow-restore/, 'failures', failure => { failure.missed = false; }),
+    runAdvisesSetting: of(/ run hiccup/, ({ recommendations }) => recommendations?.unshift({ purchases: 1 })),
+    assessBuysNothing: of(/ assess hiccup/, ({ after }) => { after.price.purchases++; }),
+    headlineHasTheChance: of(/ assess /, ({ summary }) => {
+        summary.headline = /plausible cases/.test(summary.headline) ? '' : 'plausible cases';
+    }),
     statusOfAllOthers: otherStatus,
     statusOfGates: otherStatus,
     describingChangesNothing: ofEach(/ compare /, 'differences', ({ designs }) => {

@@ -4,9 +4,12 @@ import anyStart from './properties/any-start.mjs';
 import architectures from './properties/architectures.mjs';
 import commandsAgree from './properties/commands-agree.mjs';
 import flawsFound from './properties/flaws-found.mjs';
+import freeFirst from './properties/free-first.mjs';
 import invariant from './properties/invariant.mjs';
+import likely from './properties/likely.mjs';
 import monotonic from './properties/monotonic.mjs';
 import oneFigure from './properties/one-figure.mjs';
+import oneMeaning from './properties/one-meaning.mjs';
 import outOfReach from './properties/out-of-reach.mjs';
 import planSafe from './properties/plan-safe.mjs';
 import reproducible from './properties/reproducible.mjs';
@@ -40,5 +43,8 @@ export const PROPERTIES = {
     'same-hardware': sameHardware,
     'architectures': architectures,
     'any-start': anyStart,
+    'one-meaning': oneMeaning,
+    'free-first': freeFirst,
+    'likely': likely,
     'status-follows': statusFollows, // last, because it also checks the commands of the others
 };

@@ -178,7 +178,7 @@ Test(flaws, of_rooms_and_hosts_are_found_and_removed)
         {"scenarios/designs/hospital.json",
          {"Nodes[N2].FaultDomain=HOST1"},
          CS_WEAK_SINGLE,
-         "Move node N2 out of HOST1"},
+         "Move node N2 to HOST2"},
         {GUIDE, {NULL}, CS_WEAK_SINGLE, "Mirror the shared storage"},
         {GUIDE, {NULL}, CS_WEAK_SINGLE, "Monitor the services"},
     };

@@ -159,7 +159,7 @@ Test(ways, a_service_is_found_under_the_name_of_its_resource)
     const struct cs_source *source = library(
         "xprotect", "Failures[ServiceHang of Milestone XProtect Event Server].Every=90d");
     cr_expect_eq(days_between(source, CS_WAY_PAIR, "ServiceHang of Event Server"), 90);
-    cr_expect_null(built(source, CS_WAY_PAIR).way.notes);
+    cr_expect_null(strstr(built(source, CS_WAY_PAIR).way.notes, "ServiceHang"));
 }
 
 Test(ways, failures_that_init_has_written_are_no_failures_of_the_user)

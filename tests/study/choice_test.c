@@ -106,9 +106,13 @@ static struct world world_of(uint64_t seed)
         at[other] = i;
         bool is_bought = draw(4) > 0;
         bool has_price = is_bought && seed % 2 == 0 && draw(8) > 0;
-        world.prices[i] = (struct cs_price){is_bought, is_bought && !has_price,
-                                            has_price ? 100 * (1 + (int64_t)draw(20)) : 0, NULL,
-                                            NULL};
+        world.prices[i] = (struct cs_price){is_bought,
+                                            is_bought && !has_price,
+                                            has_price ? 100 * (1 + (int64_t)draw(20)) : 0,
+                                            NULL,
+                                            NULL,
+                                            0,
+                                            0};
     }
     for (size_t c = 0; c < CAUSES; c++) {
         world.causes[c] = (struct cause){
@@ -332,7 +336,7 @@ Test(choice, the_next_budget_skips_what_gains_little_or_has_no_price)
     struct world world = plain_world(20.0);
     static const int64_t cents[] = {400, 400, 500, 0, 10};
     for (size_t i = 0; i < CS_LEN(cents); i++) {
-        world.prices[i] = (struct cs_price){1, cents[i] == 0, cents[i], NULL, NULL};
+        world.prices[i] = (struct cs_price){1, cents[i] == 0, cents[i], NULL, NULL, 0, 0};
     }
     struct cs_space *space = screened(&world);
     const struct cs_point *point = cs_choose_within(space, 505, PLENTY).point;

@@ -78,7 +78,7 @@ static void tell_needs(struct cs_document *document, const struct cs_architectur
                             {"before", all->as_designed->edition}));
     }
     const bool is_narrow = way == all->choice && all->has_deciding_goal &&
-                           way->chances.all < CS_NARROW_CHANCE;
+                           way->chances.all < CS_LIKELY;
     cs_doc_fact(document, is_narrow ? CS_T_WAYS_FOR_MARGIN : CS_T_WAYS_OPTIONAL,
                 cs_say_reserve(document, way->reserve));
     cs_doc_fact(document, CS_T_WAYS_RISKS,
@@ -184,7 +184,9 @@ void cs_tell_way_standing(struct cs_document *document, const struct cs_goal *go
         return;
     }
     const bool is_met = standing->result == CS_TARGET_MET, is_sure = chance >= CS_NEARLY_ALL;
-    const char *result = is_met && !is_sure ? CS_SAID(document, CS_T_WAYS_MET_IN,
+    const char *result = is_met && !is_sure ? CS_SAID(document,
+                                                      standing->is_unlikely ? CS_T_WAYS_UNLIKELY_IN
+                                                                            : CS_T_WAYS_MET_IN,
                                                       {"cases", cs_say_cases(document, chance)})
                                             : cs_target_words[standing->result];
     cs_doc_add(document, cs_say_with(document, cs_say_way_value(document, goal, standing), result),

@@ -13,7 +13,7 @@ const char *cs_say_with(const struct cs_document *words, const char *text, const
 const char *cs_say_price(const struct cs_document *words, const struct cs_price *price)
 {
     return cs_say_cost(words->arena, words->cover->language, price->text, price->purchases,
-                       price->unpriced);
+                       price->unpriced, price->work > 0);
 }
 
 const char *cs_say_upgrades(const struct cs_document *words, const struct cs_upgrade *list,
@@ -196,7 +196,7 @@ static const char *vendor(struct cell it)
 static const char *targets(struct cell it)
 {
     size_t all = it.all->n_goals;
-    size_t met = cs_count_standings(it.way->standings, all, CS_TARGET_MET);
+    size_t met = cs_count_likely_met(it.way->standings, all);
     size_t open = cs_count_standings(it.way->standings, all, CS_TARGET_UNDECIDED);
     size_t untested = cs_count_standings(it.way->standings, all, CS_TARGET_NONE);
     bool is_manual = false;

@@ -41,6 +41,14 @@ const char *cs_say_way_headline(const struct cs_document *words, const struct cs
         words, all->choice->is_present ? keep : CS_T_WAYS_CHOOSE,
         {"name", cs_say_way(words, all->choice)}, {"count", cs_doc_number(words, changes)},
         {"condition", all->is_installed ? "" : cs_doc_fixed(words, CS_T_WAYS_IF_NEW)});
+    for (size_t g = 0; g < all->n_goals; g++) {
+        if (cs_is_probably_missed(&all->choice->standings[g])) {
+            return cs_join(words, text, " ",
+                           CS_SAID(words, CS_T_WAYS_UNLIKELY,
+                                   {"goal", cs_say_way_goal(words, all->subjects, &all->goals[g])},
+                                   {"cases", cs_say_cases(words, all->choice->chances.each[g])}));
+        }
+    }
     return all->choice->chance >= CS_CLEAR_CHOICE
                ? text
                : cs_join(words, text, " ", cs_doc_fixed(words, CS_T_WAYS_IS_CLOSE));
@@ -143,7 +151,7 @@ const char *cs_say_way_reason(const struct cs_document *words, const struct cs_a
 {
     const struct cs_way *choice = all->choice;
     size_t met = all->reason == CS_CHOICE_PRICE
-                     ? cs_count_standings(choice->standings, all->n_goals, CS_TARGET_MET)
+                     ? cs_count_likely_met(choice->standings, all->n_goals)
                      : all->n_goals;
     const char *targets = cs_say_so_many_targets(words, met, all->n_goals);
     if (all->reason == CS_CHOICE_PRICE &&
@@ -355,7 +363,8 @@ const char *cs_say_reserve(const struct cs_document *words, struct cs_reserve re
     return reserve.setting == NULL
                ? NULL
                : CS_SAID(words, CS_T_WAYS_RESERVE, {"text", reserve.setting->title},
-                         {"span", cs_say_roughly(words->arena, reserve.saved_us)});
+                         {"span", cs_say_roughly(words->arena, reserve.saved_us)},
+                         {"cost", cs_say_price(words, &reserve.setting->price)});
 }
 
 void cs_say_way_notes(const struct cs_document *words,

@@ -88,13 +88,18 @@ static const char *say_score(const struct cs_document *words, const struct cs_ta
     const size_t alone = score->of[CS_STANDING_MISSED] - score->by_overlaps;
     const size_t missed = alone > 0 ? alone : score->by_overlaps;
     const size_t open = score->of[CS_STANDING_UNDECIDED];
-    enum cs_fixed_text text = missed == score->total ? CS_T_FRONT_ALL_MISSED
-                              : missed > 0           ? CS_T_FRONT_SOME_MISSED
-                              : open == score->total ? CS_T_FRONT_ALL_OPEN
-                              : open > 0             ? CS_T_FRONT_SOME_OPEN
-                                                     : CS_T_TARGETS_MET;
+    const size_t unlikely = score->of[CS_STANDING_MET_UNLIKELY];
+    enum cs_fixed_text text = missed == score->total     ? CS_T_FRONT_ALL_MISSED
+                              : missed > 0               ? CS_T_FRONT_SOME_MISSED
+                              : open == score->total     ? CS_T_FRONT_ALL_OPEN
+                              : open > 0                 ? CS_T_FRONT_SOME_OPEN
+                              : unlikely == score->total ? CS_T_FRONT_ALL_UNLIKELY
+                              : unlikely > 0             ? CS_T_FRONT_SOME_UNLIKELY
+                                                         : CS_T_TARGETS_MET;
     const char *said = CS_SAID(words, text, {"total", cs_say_whole(words->arena, score->total)},
-                               {"count", cs_say_whole(words->arena, missed > 0 ? missed : open)});
+                               {"count", cs_say_whole(words->arena, missed > 0 ? missed
+                                                                    : open > 0 ? open
+                                                                               : unlikely)});
     return score->total == 0 ? ""
            : score->by_overlaps > 0
                ? CS_SAID(words, alone == 0 ? CS_T_FRONT_BY_OVERLAPS : CS_T_FRONT_SOME_BY_OVERLAPS,
@@ -151,6 +156,7 @@ static enum cs_fixed_text headline_of(const struct target *target)
     static const enum cs_fixed_text texts[] = {[CS_STANDING_NONE] = CS_T_FRONT_DOWN,
                                                [CS_STANDING_MET] = CS_T_FRONT_MEETS,
                                                [CS_STANDING_MET_UNCERTAIN] = CS_T_FRONT_MEETS_IF,
+                                               [CS_STANDING_MET_UNLIKELY] = CS_T_FRONT_UNLIKELY,
                                                [CS_STANDING_UNDECIDED] = CS_T_FRONT_CLOSE,
                                                [CS_STANDING_MISSED] = CS_T_FRONT_MISSED};
     return texts[target->standing];
@@ -175,6 +181,7 @@ static const char *say_headline(const struct cs_document *words, const struct cs
         {"target", cs_say_target(arena, target->availability)},
         {"limit", cs_say_span(arena, (double)cs_limit_of(service, first->kind))},
         {"failure", say_type(first->kind)},
+        {"cases", cs_say_cases(words, cs_judged(service, CS_SIZING_AVAILABILITY)->target.chance)},
         {"share", cs_say_share(arena, cs_longer_share(service))},
         {"often", cs_say_exceeded(words, service, first->kind)},
         {"years", cs_say_simulated_years(arena, sizing->years)});
@@ -231,7 +238,9 @@ static const char *say_range(const struct cs_document *words, const struct targe
         return NULL;
     }
     const char *range = cs_say_plausible(words, service);
-    const bool is_open = cs_result_of_target(service, first->kind) == CS_TARGET_UNCERTAIN;
+    const bool is_open = cs_result_of_target(service, first->kind) == CS_TARGET_UNCERTAIN &&
+                         first->standing !=
+                             CS_STANDING_MET_UNLIKELY; /* the headline has that chance */
     return CS_SAID(words,
                    range == NULL ? CS_T_FRONT_AVAILABILITY
                    : is_open     ? CS_T_FRONT_MET_IN

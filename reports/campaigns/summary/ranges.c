@@ -9,7 +9,8 @@
 
 const char *cs_say_cases(const struct cs_document *words, double chance)
 {
-    const long tenths = lround(chance * 10.0);
+    /* What is unlikely never reads as half. */
+    const long tenths = lround((chance < CS_LIKELY ? fmin(chance, 0.4) : chance) * 10.0);
     return tenths == 10 && chance < 1.0 ? cs_doc_fixed(words, CS_T_FRONT_CASES_NEARLY_ALL)
            : tenths == 10               ? cs_doc_fixed(words, CS_T_FRONT_CASES_ALL)
            : tenths == 0 && chance > 0  ? cs_doc_fixed(words, CS_T_FRONT_CASES_FEW)

@@ -222,6 +222,7 @@ static void count_results(const struct cs_document *words, const struct cs_servi
     }
     const char *text = add_count(words, NULL, CS_T_FRONT_N_MISSED, of[CS_STANDING_MISSED]);
     text = add_count(words, text, CS_T_FRONT_N_OPEN, of[CS_STANDING_UNDECIDED]);
+    text = add_count(words, text, CS_T_FRONT_N_UNLIKELY, of[CS_STANDING_MET_UNLIKELY]);
     text = add_count(words, text, CS_T_FRONT_N_MET,
                      of[CS_STANDING_MET] + of[CS_STANDING_MET_UNCERTAIN]);
     rest->result = text == NULL ? "" : text;

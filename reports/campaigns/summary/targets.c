@@ -200,6 +200,7 @@ static enum cs_fixed_text verdict_in(const struct cs_sizing_step *step,
     static const enum cs_fixed_text texts[] = {[CS_STANDING_NONE] = CS_T_FRONT_NO_TARGET,
                                                [CS_STANDING_MET] = CS_T_MET,
                                                [CS_STANDING_MET_UNCERTAIN] = CS_T_FRONT_IS_MET_IF,
+                                               [CS_STANDING_MET_UNLIKELY] = CS_T_FRONT_IS_UNLIKELY,
                                                [CS_STANDING_UNDECIDED] = CS_T_TARGET_OPEN,
                                                [CS_STANDING_MISSED] = CS_T_MISSED};
     const struct cs_sizing_service *service = service_in(step, row);
@@ -245,7 +246,7 @@ static void judge_values(const struct cs_document *words, const struct cs_sizing
                          struct cs_target_row *row)
 {
     static const enum cs_fixed_text verdicts[] = {
-        CS_T_MET,         CS_T_FRONT_IS_MET_IF, CS_T_FRONT_IS_OVERLAP,
+        CS_T_MET,         CS_T_FRONT_IS_MET_IF, CS_T_FRONT_IS_UNLIKELY, CS_T_FRONT_IS_OVERLAP,
         CS_T_TARGET_OPEN, CS_T_MISSED,          CS_T_FRONT_NO_TARGET};
     const struct cs_sizing_step *best = sweep->steps;
     bool is_alike = true;

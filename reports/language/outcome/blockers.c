@@ -23,6 +23,15 @@ static const char *failover_limit(const struct cs_story *story, const struct cs_
                                                period == NULL ? 0 : (long long)period->value)});
 }
 
+static size_t count_switches(const struct cs_story *story, const char *network)
+{
+    size_t count = 0;
+    for (const struct cs_told *it = story->told; it < story->told + story->n_told; it++) {
+        count += cs_is_part(it->id, CS_PT_SWITCH) && cs_same_text(it->container, network);
+    }
+    return count;
+}
+
 const char *cs_delay_text(const struct cs_story *story, const struct cs_delay *delay,
                           const char *cause)
 {
@@ -31,12 +40,18 @@ const char *cs_delay_text(const struct cs_story *story, const struct cs_delay *d
         cs_count_components(story, "Failover Recording Server") == 0) {
         return story->language->texts[CS_T_BLOCKER_NONE_AT_ALL];
     }
+    if ((it->reason == CS_B_NETWORK || it->reason == CS_B_CAMERAS) &&
+        count_switches(story, it->part) > 1) {
+        return CS_FILLED(story->arena, story->language, CS_T_BLOCKER_COMMON_NETWORK,
+                         {"name", cs_story_name(it->part)});
+    }
     const char *other = it->reason == CS_B_LIMIT ? failover_limit(story, it)
                         : it->other != NULL      ? cs_story_name(it->other)
                                                  : "";
     const struct cs_record *wait = cs_last_record(story, CS_KIND_WAIT, it->part, it->record->t_us);
     bool is_after_repair = it->reason == CS_B_RETRY && wait != NULL &&
                            wait->t_us < it->record->t_us;
+    other = is_after_repair ? cs_span_text(story, wait->value - wait->t_us) : other;
     return CS_FILLED(story->arena, story->language,
                      is_after_repair ? CS_T_BLOCKER_RETRY_REPAIRED : texts[it->reason],
                      {"name", cs_story_name(it->part)}, {"other", other}, {"cause", cause},

@@ -5,7 +5,10 @@
 #include <stdbool.h>
 
 enum cs_remedy_type {
-    CS_REMEDY_PURCHASE,
+    CS_REMEDY_SMALL, /* the three sizes of a purchase */
+    CS_REMEDY_MEDIUM,
+    CS_REMEDY_LARGE,
+    CS_REMEDY_WORK,
     CS_REMEDY_SETTING,
     CS_REMEDY_CORRECTION,
     CS_REMEDY_PROCEDURE,
@@ -25,6 +28,11 @@ struct cs_remedy {
     const char *cause;
 };
 extern const struct cs_remedy cs_remedies[CS_REMEDIES];
+
+static inline bool cs_is_purchase(enum cs_remedy_id remedy)
+{
+    return cs_remedies[remedy].type <= CS_REMEDY_LARGE;
+}
 
 #define CS_USERS_ID "try" /* the user's own changes are "try:1", "try:2" … */
 

@@ -4,17 +4,6 @@
 #include "models/sql/data_places.h"
 #include "study/faults/losses.h"
 
-bool cs_is_common_cause(const struct cs_design *design, const struct cs_action_spec *step)
-{
-    if (step->verb == CS_V_FAIL_NETWORK || step->verb == CS_V_PULL_CABLE) {
-        return step->network != CS_NONE && cs_network_switches(design, step->network, NULL) > 1;
-    }
-    if (step->verb == CS_V_CUT_LINK) {
-        return cs_link_routes(design, step->domain, step->to_domain) > 1;
-    }
-    return step->verb == CS_V_FAIL_STORAGE && design->infrastructure.mirror.present;
-}
-
 /* Also if nobody knows how often. A mirrored disk has no rate because its arrays fail instead. */
 static bool can_happen(const struct cs_design *design, const struct cs_failure *failure)
 {
@@ -44,8 +33,7 @@ struct cs_data_at_risk cs_data_at_risk(struct cs_arena *arena, const struct cs_w
         /* Corruption is left out: it can destroy the data in every architecture. */
         bool counts = it->fault.steps->verb != CS_V_CORRUPT_VOLUME &&
                       can_happen(search->scenario->design, it) && it->after >= CS_AFTER_NODE &&
-                      it->after <= CS_AFTER_NETWORK &&
-                      !cs_is_common_cause(search->scenario->design, it->fault.steps);
+                      it->after <= CS_AFTER_NETWORK && !it->is_common_cause;
         bool is_unknown = cs_data_loss_after(search->scenario->design, &all, it->fault.steps,
                                              it->fault.n_steps)
                               .is_unknown;

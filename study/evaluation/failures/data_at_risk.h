@@ -8,7 +8,4 @@
 /* It needs only the search's catalogue, and no run. The texts are the arena's. */
 struct cs_data_at_risk cs_data_at_risk(struct cs_arena *arena, const struct cs_weak_search *search);
 
-/* Whether it takes both of two redundant parts at once: a common cause, and no single point. */
-bool cs_is_common_cause(const struct cs_design *design, const struct cs_action_spec *step);
-
 #endif

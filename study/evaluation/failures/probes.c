@@ -65,7 +65,8 @@ static struct cs_probe_run simulate(struct cs_probes *probes, const struct cs_fa
     const struct cs_placement_choice *choice = cs_screened_placements(table, probe->failure);
     cs_simulator_place(probes->simulator, choice->list[probe->placement].placement);
     if (number == CS_REPAIRED_RUN) {
-        cs_run_with_repair(probes->simulator, failure, first, probe->slowest);
+        const struct cs_failure worst = cs_with_fate(failure, CS_DATA_WORST);
+        cs_run_with_repair(probes->simulator, &worst, first, probe->slowest);
     } else {
         cs_run_alone(probes->simulator, failure, (first + number) % CS_PROBE_RUNS, probes->until);
     }
@@ -153,17 +154,10 @@ static void walk_probes(struct cs_memo_walk *walk, void *result)
 
 /* ---- The list ---- */
 
-static cs_time slowest(const struct cs_dist *dist)
-{
-    enum { TAIL = 7 }; /* means: one exponential time in a thousand is longer */
-    const cs_time mean = cs_dist_mean(dist) < CS_YEAR ? cs_dist_mean(dist) : CS_YEAR;
-    return cs_dist_most(dist) < TAIL * mean ? cs_dist_most(dist) : TAIL * mean;
-}
-
 static size_t count_probes(const struct cs_weak_search *table, size_t failure, unsigned types)
 {
     const struct cs_weak_failure *it = &table->failures[failure];
-    return it->stands_for > 0 && (types >> cs_judged_type(it) & 1) != 0
+    return it->stands_for > 0 && !it->is_common_cause && (types >> cs_judged_type(it) & 1) != 0
                ? cs_screened_placements(table, failure)->count
                : 0;
 }
@@ -181,9 +175,9 @@ static void list_probes(struct cs_probes *probes, unsigned types)
         struct cs_failure_probe probe = {.failure = i, .has_repair = failure->repaired_as != NULL};
         for (; probe.placement < count_probes(table, i, types); probe.placement++) {
             probe.share = cs_screened_placements(table, i)->list[probe.placement].share;
-            probe.slowest.reaction = slowest(&table->scenario->design->reaction.dist);
+            probe.slowest.reaction = cs_dist_slowest(&table->scenario->design->reaction.dist);
             if (probe.has_repair && cs_waits_for_repair(failure)) {
-                probe.slowest.repair = slowest(&failure->repaired_as->repair.dist);
+                probe.slowest.repair = cs_dist_slowest(&failure->repaired_as->repair.dist);
             }
             probes->list[probes->count++] = probe;
         }

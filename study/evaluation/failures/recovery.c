@@ -160,7 +160,9 @@ const enum cs_recovery *cs_recoveries_of(struct cs_arena *arena,
         cs_simulator_staff(simulator, CS_MINUTE);
         wait(simulator, SETTLING + (forcing == CS_NEVER ? 0 : forcing));
         start_all_roles(arena, simulator);
-        wait(simulator, way == CS_RECOVERY_REPAIR ? RESTORING : SETTLING);
+        wait(simulator, way == CS_RECOVERY_REPAIR
+                            ? RESTORING + cs_longest_restore(search->scenario->design)
+                            : SETTLING);
         if (note_returns(search, simulator, way, ways)) {
             move_roles_back(arena, simulator, failures[0]->fault.steps->node);
         }
@@ -190,12 +192,15 @@ void cs_run_with_repair(struct cs_simulator *simulator, const struct cs_failure 
     cs_run_alone(simulator, failure, replication, 0);
     cs_simulator_staff(simulator, w->design->no_reaction ? CS_NEVER : response.reaction);
     wait(simulator, CS_FIRST_FAULT + response.repair);
+    if (failure->repaired_as != NULL) {
+        cs_simulator_lose_data(simulator, failure->repaired_as, failure->fate);
+    }
     repair(simulator, failure);
     if (!w->design->no_reaction) {
         wait(simulator, response.reaction + 1);
         cs_simulator_start_roles(simulator);
     }
-    wait(simulator, RESTORING);
+    wait(simulator, RESTORING + cs_longest_restore(w->design));
 }
 
 bool cs_waits_for_repair(const struct cs_failure *failure)

@@ -5,8 +5,7 @@
 
 #include "campaign/sizing.h"
 #include "models/actions/strikes.h"
-
-#define LONGEST (10 * CS_YEAR) /* of a repair; also stands for an outage that doesn't end */
+#include "study/margin.h"
 
 enum { DRAWS = CS_REPAIR_DRAWS, REPAIRS = 4, REACTIONS = 3, FIRST_RUNS = 4 };
 
@@ -59,7 +58,7 @@ const struct cs_repair_draws *cs_repair_draws_of(struct cs_arena *arena,
         find_quantiles(&design->reaction.dist, CS_YEAR, draws->reactions);
     }
     if (cs_waits_for_repair(failure)) {
-        find_quantiles(&failure->repaired_as->repair.dist, LONGEST, draws->repairs);
+        find_quantiles(&failure->repaired_as->repair.dist, CS_LONGEST_REPAIR, draws->repairs);
         for (size_t i = 0; i < DRAWS; i++) {
             draws->repairs[i] += wait_at(design, failure->repaired_as, i * WAIT_STRIDE % DRAWS);
         }
@@ -96,7 +95,7 @@ static const cs_time *simulate(const struct grid *grid, size_t repair, size_t re
     for (size_t s = 0; s < grid->search->n_services; s++) {
         const struct cs_downtime it = cs_simulator_downtime(grid->simulator,
                                                             grid->search->measured[s]);
-        longest[s] = it.lasts ? LONGEST : it.longest;
+        longest[s] = it.lasts ? CS_LONGEST_REPAIR : it.longest;
         grid->outages[s].tasks |= it.tasks;
     }
     return longest;
@@ -117,19 +116,32 @@ static void fill(struct grid *grid, uint32_t replication)
 
 static bool restores(const struct cs_failure *failure)
 {
-    bool any = false;
+    bool any = failure->fate != CS_DATA_INTACT;
     for (size_t i = 0; i < failure->repair.n_steps; i++) {
         any = any || failure->repair.steps[i].verb == CS_V_RESTORE_SQLDATABASE;
     }
     return any;
 }
 
-/* What a run draws by itself. A few runs suffice, unless it restores a database or changes an
- * outage by more than two minutes and a hundredth of its limit (both assumed). */
+/* Whether what a run draws by itself can decide if the slowest repair meets a limit. */
+static bool is_borderline(const struct grid *grid)
+{
+    bool is = false;
+    for (size_t s = 0; s < grid->search->n_services; s++) {
+        const cs_time limit = grid->outages[s].limit;
+        const cs_time slowest = grid->at[REPAIRS - 1][REACTIONS - 1][s];
+        is = is || (limit > 0 && grid->outages[s].always_lasts &&
+                    cs_is_close_to_limit(slowest, limit) && cs_is_close_to_limit(limit, slowest));
+    }
+    return is;
+}
+
+/* What a run draws by itself. A few runs suffice, unless that decides, or it restores a database or
+ * changes an outage by more than two minutes and a hundredth of its limit (both assumed). */
 static void vary(struct grid *grid)
 {
     enum { NOTABLE_PART = 100 };
-    bool matters = restores(grid->failure);
+    bool matters = restores(grid->failure) || is_borderline(grid);
     grid->others = CS_NEW_ARRAY(grid->arena, const cs_time *, grid->search->runs);
     while (grid->n_others < grid->search->runs && (matters || grid->n_others < FIRST_RUNS)) {
         const cs_time *longest = simulate(grid, 1, 1, grid->n_others);
@@ -172,15 +184,21 @@ static cs_time outage_with(const struct grid *grid, size_t s, struct cs_response
 static void sum_up(const struct grid *grid, size_t s, const struct cs_repair_draws *draws)
 {
     struct cs_repaired *it = &grid->outages[s];
+    const uint32_t runs = it->always_lasts ? grid->n_others : 1;
     size_t in_time = 0;
     it->longest = 0;
     for (size_t i = 0; i < DRAWS; i++) {
-        cs_time outage = outage_with(grid, s, draws->list[i]);
-        outage += it->always_lasts ? grid->others[i % grid->n_others][s] - grid->at[1][1][s] : 0;
-        in_time += outage <= it->limit;
-        it->longest = outage > it->longest ? outage : it->longest;
+        const cs_time usual = outage_with(grid, s, draws->list[i]);
+        for (uint32_t run = 0; run < runs; run++) {
+            const cs_time outage = usual + (it->always_lasts
+                                                ? grid->others[run][s] - grid->at[1][1][s]
+                                                : 0);
+            in_time += outage <= it->limit;
+            it->longest = outage > it->longest ? outage : it->longest;
+        }
     }
-    it->in_time = (double)in_time / DRAWS;
+    it->in_time = (double)in_time / DRAWS / runs;
+    it->is_exact = true;
 }
 
 void cs_repaired_find(struct cs_arena *arena, const struct cs_weak_search *search,
@@ -204,6 +222,7 @@ void cs_repaired_find(struct cs_arena *arena, const struct cs_weak_search *searc
     for (size_t s = 0; s < search->n_services; s++) {
         outages[s].longest = grid.at[0][0][s];
         outages[s].in_time = 0.0;
+        outages[s].is_exact = false;
         is_open = is_open ||
                   (outages[s].limit > 0 &&
                    (outages[s].longest <= outages[s].limit || repairs[0] <= outages[s].limit ||

@@ -7,6 +7,9 @@
 
 enum { CS_REPAIR_DRAWS = 512 };
 
+/* Also stands for an outage that doesn't end. */
+#define CS_LONGEST_REPAIR (10 * CS_YEAR)
+
 /* Equally likely ways in which people deal with a failure. */
 struct cs_repair_draws {
     struct cs_response list[CS_REPAIR_DRAWS];
@@ -24,8 +27,8 @@ struct cs_repaired {
     bool always_lasts; /* given: without a repair it lasts in every run, not only in some */
     double in_time;    /* the share of the draws that end it within the limit */
     cs_task_set tasks; /* that an operator does to end it */
-    cs_time
-        longest; /* if all of them do, or a failover is forced; else some time above the limit */
+    cs_time longest;   /* CS_LONGEST_REPAIR if it doesn't end */
+    bool is_exact; /* else the limit is below the quickest repair, and `longest` only above it */
 };
 
 /* Completes `outages`, which are by service of the search, with runs in the simulator's placement.

@@ -18,11 +18,13 @@ struct row {
 
 /* Downtime grows in step with the repair time, so the mean repair will do. Only a failure whose
  * takeovers cost more than a minute a year is repeated. */
-static void add_downtime(const struct row *row, size_t place, struct cs_tried_placement from)
+static void add_runs(const struct row *row, size_t place, struct cs_tried_placement from,
+                     enum cs_data_fate fate)
 {
     const struct cs_weak_search *table = row->probes.whole;
     const struct cs_design *design = table->scenario->design;
-    const struct cs_failure *failure = table->singles[place].failure;
+    const struct cs_failure fated = cs_with_fate(table->singles[place].failure, fate);
+    const struct cs_failure *failure = &fated;
     const struct cs_response response = cs_usual_response(
         design, cs_waits_for_repair(failure) ? cs_mean_repair(design, failure) : 0);
     const double per_year = table->failures[place].per_year * from.share;
@@ -40,6 +42,17 @@ static void add_downtime(const struct row *row, size_t place, struct cs_tried_pl
             row->all[s].downtime_per_year += per_year * (double)total / runs;
         }
     }
+}
+
+static void add_downtime(const struct row *row, size_t place, struct cs_tried_placement from)
+{
+    const struct cs_weak_search *table = row->probes.whole;
+    const double destroys = cs_share_of_fate(table->scenario->design, table->singles[place].failure,
+                                             CS_DATA_RESTORED);
+    add_runs(row, place, (struct cs_tried_placement){from.placement, from.share * (1.0 - destroys)},
+             CS_DATA_INTACT);
+    add_runs(row, place, (struct cs_tried_placement){from.placement, from.share * destroys},
+             CS_DATA_RESTORED);
 }
 
 /* ---- Limits ---- */

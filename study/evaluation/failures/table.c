@@ -290,6 +290,7 @@ static void list_failures(struct cs_weak_search *search)
             .part = failure->part == NULL ? NULL : failure->part->name,
             .group = heat_map_group(arena, design, failure, member),
             .planned = failure->planned,
+            .is_common_cause = failure->is_common_cause,
             .passes = failure->hazard != NULL && !cs_waits_for_repair(failure),
             .spares_live_video = failure->fault.steps->verb == CS_V_FAIL_VIDEO_STORAGE,
             .after = failure->after,

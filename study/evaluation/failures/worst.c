@@ -29,7 +29,9 @@ struct tally {
     cs_task_set tasks; /* as in struct cs_repaired */
     bool is_late;      /* `repaired` and `in_time` come from the onsets */
     cs_time *onsets;   /* when the outage begins, in each run in which it lasts; NULL: in none */
-    double in_time;    /* the share of the repairs that end an outage that lasts within the limit */
+    bool is_exact;     /* as in struct cs_repaired */
+    enum cs_data_fate fate; /* that makes `repaired` so long */
+    double in_time; /* the share of the repairs that end an outage that lasts within the limit */
 };
 
 struct trial {
@@ -252,8 +254,8 @@ static void set_late_costs(const struct trying *t, const struct trial *trial, si
     tally->mean = (tally->passing + sum / CS_REPAIR_DRAWS + others * tally->lasting) /
                   (double)trial->runs;
     tally->in_time = in_time / CS_REPAIR_DRAWS / (double)tally->lasting;
-    tally->repaired = longest < (double)(10 * CS_YEAR) ? (cs_time)longest : 10 * CS_YEAR;
-    tally->is_late = true;
+    tally->repaired = longest < (double)CS_LONGEST_REPAIR ? (cs_time)longest : CS_LONGEST_REPAIR;
+    tally->is_late = tally->is_exact = true;
 }
 
 /* One run has only one onset, so its costs are replaced for outages that begin late and end with
@@ -306,6 +308,7 @@ static void judge_repairs(const struct trying *t, const struct trial *trial, uin
             trial->tallies[s].repaired = outages[s].longest;
             trial->tallies[s].in_time = outages[s].in_time;
             trial->tallies[s].tasks = outages[s].tasks;
+            trial->tallies[s].is_exact = outages[s].is_exact;
         }
     }
 }
@@ -420,6 +423,60 @@ static void find_costs(const struct trying *t, struct trial *trial)
     }
 }
 
+/* ---- With destroyed databases ---- */
+
+/* The costs of the same runs if the databases meet that fate. By service. */
+static const struct tally *costs_with(const struct trying *t, const struct trial *runs,
+                                      enum cs_data_fate fate)
+{
+    const struct cs_failure failure = cs_with_fate(t->single->failure, fate);
+    struct cs_single single = *t->single;
+    struct trying fated = *t;
+    struct trial trial = *runs;
+    single.failure = &failure;
+    fated.single = &single;
+    trial.tallies = CS_COPY_ARRAY(t->arena, runs->tallies, t->search->n_services);
+    find_costs(&fated, &trial);
+    return trial.tallies;
+}
+
+static bool has_lasting_limit(const struct trying *t, const struct trial *trial)
+{
+    bool has = false;
+    for (size_t s = 0; s < t->search->n_services; s++) {
+        has = has || (trial->tallies[s].lasting > 0 && t->outages[s].limit > 0);
+    }
+    return has;
+}
+
+/* The mean has the restores of a campaign. A limit must also hold where no backup is left. */
+static void find_all_costs(const struct trying *t, struct trial *trial)
+{
+    const struct cs_design *design = t->search->scenario->design;
+    const struct cs_failure *failure = t->single->failure;
+    const double restores = cs_share_of_fate(design, failure, CS_DATA_RESTORED);
+    const double destroys = cs_share_of_fate(design, failure, CS_DATA_WORST);
+    const struct tally *restored = restores > 0.0 ? costs_with(t, trial, CS_DATA_RESTORED) : NULL;
+    const bool is_worse = destroys > 0.0 && has_lasting_limit(t, trial) &&
+                          cs_leaves_no_backup(design, failure->repaired_as);
+    const struct tally *worst = is_worse ? costs_with(t, trial, CS_DATA_WORST) : restored;
+    find_costs(t, trial);
+    for (size_t s = 0; s < t->search->n_services; s++) {
+        struct tally *it = &trial->tallies[s];
+        if (restored != NULL && it->mean >= 0.0 && restored[s].mean >= 0.0) {
+            it->mean += restores * (restored[s].mean - it->mean);
+        }
+        if (worst != NULL && it->lasting > 0 && worst[s].repaired > it->repaired) {
+            it->in_time += destroys * (worst[s].in_time - it->in_time);
+            /* A limit that the repair alone can't meet needs no further reason. */
+            it->fate = !it->is_exact                            ? CS_DATA_INTACT
+                       : worst[s].repaired >= CS_LONGEST_REPAIR ? CS_DATA_WORST
+                                                                : CS_DATA_RESTORED;
+            it->repaired = worst[s].repaired;
+        }
+    }
+}
+
 /* ---- Placements ---- */
 
 /* A service that doesn't work there at all is a finding of the failures that move the roles. */
@@ -465,7 +522,7 @@ static const struct trial *try_in(const struct trying *t, const struct cs_placem
     if (trial->durations_matter || is_race(t, trial) || any_begins_late(t, trial)) {
         repeat_until(t, trial, t->search->runs);
     }
-    find_costs(t, trial);
+    find_all_costs(t, trial);
     return trial;
 }
 
@@ -509,6 +566,7 @@ static void add_trial(const struct trying *t, const struct trial *trial, double 
                                      ? tally->repaired
                                      : tally->passed;
             outage->tasks |= tally->tasks;
+            outage->fate = most > outage->at_most ? tally->fate : outage->fate;
             outage->at_most = most > outage->at_most ? most : outage->at_most;
         }
         if (misses(tally, outage->limit)) {
@@ -578,6 +636,8 @@ struct cs_weak_outage *cs_worst_outages(struct cs_arena *arena, const struct cs_
     for (size_t s = 0; s < search->n_services; s++) {
         double *downtime = &t.outages[s].downtime_per_year;
         *downtime = *downtime < 0.0 ? 0.0 : *downtime;
+        t.outages[s].is_excused = failure->is_common_cause && t.outages[s].missed;
+        t.outages[s].missed = !failure->is_common_cause && t.outages[s].missed;
     }
     return t.outages;
 }

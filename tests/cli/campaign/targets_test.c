@@ -100,10 +100,10 @@ Test(years_targets, tell_designs_and_values_apart)
 {
 #define BOTH GUIDE " " AVAILABILITY "redundant-storage.json" YEARS "--target 'Log in=99.96%'"
     expect_has("@ compare " BOTH " --width 200", 0, " 99.96 % (3 h 30 min) ", " Missed by ",
-               " Met, uncertain (met in ");
+               " Probably missed (met in ");
     expect_has("@ compare " BOTH " --quiet --width 999", 0,
                "A: Log in  99.96 % (3 h 30 min)  Missed by ",
-               "B: Log in  99.96 % (3 h 30 min)  Met, uncertain");
+               "B: Log in  99.96 % (3 h 30 min)  Probably missed");
     /* a design without targets is measured by those of the first */
     expect_has("jq '.design = \"" AVAILABILITY
                "\" + .design | .targets = {\"Log in\": {\"Availability\": "

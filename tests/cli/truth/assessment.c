@@ -97,7 +97,8 @@ static void check_cost(struct evidence *evidence, const cJSON *row, const cJSON 
 {
     const char *cost = text_in(row, "cost");
     int64_t purchases = number_in(price, "purchases");
-    bool is_true = purchases == 0 ? is(cost, "no purchase") : strtoll(cost, NULL, 10) == purchases;
+    const char *without = number_in(price, "work") > 0 ? "work to set up" : "no purchase";
+    bool is_true = purchases == 0 ? is(cost, without) : strtoll(cost, NULL, 10) == purchases;
     if (number_in(price, "cents") > 0) {
         is_true = begins(cost, text_in(price, "text")) &&
                   (strstr(cost, "unpriced") != NULL) == (number_in(price, "unpriced") > 0);

@@ -194,5 +194,5 @@ Test(weak_conclusions, a_row_says_how_often_its_outage_happens_and_what_is_forbi
                " --show 2 --set ForcingDelay=never",
                0, "once in 5 years, but with such an outage once in 10 years");
     expect_has(QUICK " --set 'Assessment={Forbid:[mirror,controller,node]}' --show 1", 0,
-               "none: the design forbids what would help (mirror, controller)");
+               "none: the design forbids what would help (controller, mirror)");
 }

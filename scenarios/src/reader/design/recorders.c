@@ -17,6 +17,7 @@ static const struct {
     {"Area", CS_C_RECORDING_SERVER},
     {"CameraSite", CS_C_RECORDING_SERVER},
     {"EdgeStorage", CS_C_RECORDING_SERVER},
+    {"SecondCopy", CS_C_RECORDING_SERVER},
     {"StandsInFor", CS_C_FAILOVER_RECORDING_SERVER},
 };
 
@@ -304,6 +305,13 @@ static cs_time read_edge_storage(struct cs_reader *reader, const cJSON *object, 
                                                                                        : usual;
 }
 
+static bool read_second_copy(struct cs_reader *reader, const cJSON *object, bool usual)
+{
+    const cJSON *item = cs_json_member(object, "SecondCopy");
+    bool has = usual;
+    return item != NULL && cs_read_bool(reader, item, &has) ? has : usual;
+}
+
 /* Returns whether it has "Cameras". */
 static bool read_cameras(struct cs_reader *reader, const cJSON *item, struct cs_recorder *recorder)
 {
@@ -355,11 +363,14 @@ void cs_design_read_recorders(struct cs_design_reader *d, const cJSON *xprotect)
     struct cs_name_index groups;
     read_groups(d, cs_json_member(xprotect, "FailoverGroups"), &groups);
     cs_time edge_storage = read_edge_storage(d->reader, xprotect, 0);
+    const bool has_second_copy = read_second_copy(d->reader, xprotect, false);
     for (int i = 0; i < design->n_components; i++) {
         if (is_a(d, i, CS_C_RECORDING_SERVER)) {
             read_failover(d, i, &groups);
             design->components[i].recorder.edge_storage = read_edge_storage(
                 d->reader, d->component_items[i], edge_storage);
+            design->components[i].recorder.has_second_copy = read_second_copy(
+                d->reader, d->component_items[i], has_second_copy);
         }
     }
     for (int i = 0; i < design->n_components; i++) {

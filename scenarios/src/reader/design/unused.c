@@ -1,5 +1,7 @@
 /* Warns of rates and durations that are given where they don't apply. props.def and timings.def say
  * where they do. */
+#include "scenarios/src/reader/design/unused.h"
+
 #include <string.h>
 
 #include "models/actions/hazards.h"
@@ -202,6 +204,16 @@ static bool holds(const struct cs_design *design, enum condition condition, int 
                         condition == IF_CROSS_SITE;
     return is_of_routes ? has_route(design, condition)
                         : of_design[condition] || holds_for_part(design, condition, place);
+}
+
+bool cs_property_applies(const struct cs_design *design, enum cs_prop_id property)
+{
+    CS_ASSERT(cs_props[property].scope == CS_SCOPE_CLUSTER);
+    bool does = holds(design, IF_CLUSTER, 0);
+    for (const struct rule *it = rules; does && it < rules + CS_LEN(rules); it++) {
+        does = it->value != (int)property || it->instead != NULL || holds(design, it->condition, 0);
+    }
+    return does;
 }
 
 /* ---- Values ---- */

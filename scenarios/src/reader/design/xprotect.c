@@ -429,7 +429,7 @@ static void read_installation(struct cs_design_reader *d, const cJSON *item)
         "Components",       "StorageAccess",  "SystemConfigurationPassword",
         "ServiceAddress",   "DataProtection", "RegisteredServices",
         "ExternalProvider", "Certificates",   "CameraNetwork",
-        "FailoverGroups",   "EdgeStorage"};
+        "FailoverGroups",   "EdgeStorage",    "SecondCopy"};
     struct cs_reader *reader = d->reader;
     struct cs_xprotect *xprotect = &d->design->xprotect;
     size_t count = 0;
