@@ -160,8 +160,11 @@ static unsigned copies_gone(const struct cs_observed *world, size_t place, bool 
     const struct cs_record *note = &world->trace->records[place];
     bool has_no_power = cs_same_text(verb_of(world, note), "PowerLoss");
     bool is_off = has_no_power || cs_same_text(verb_of(world, note), "FailDomain");
-    if (!is_in_force(world, note) || (is_off && !off_is_destroyed) ||
-        (has_no_power && cs_told_failure_type(world, note->seq) == CS_AFTER_SITE)) {
+    const enum cs_failure_type type = has_no_power ? cs_told_failure_type(world, note->seq)
+                                                   : CS_AFTER_OTHER;
+    /* A power loss of the type "storage" stands for the loss of the machine's volume. */
+    if (type != CS_AFTER_STORAGE &&
+        (!is_in_force(world, note) || (is_off && !off_is_destroyed) || type == CS_AFTER_SITE)) {
         return 0;
     }
     return cs_same_text(note->to, "first copy")    ? FIRST_COPY

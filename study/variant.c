@@ -30,7 +30,7 @@ const char *cs_injected_step_id(struct cs_arena *arena, const struct cs_operatio
     const char *id = cs_injected_id(arena, place);
     const enum cs_imitation imitation = cs_imitation_of(operation->name, operation->steps);
     bool is_named = imitation != CS_NO_IMITATION &&
-                    (operation->n_steps == 1 || imitation == CS_IMITATES_SITE ||
+                    (operation->n_steps == 1 || imitation != CS_IMITATES_UPDATE ||
                      operation->steps[1].verb == CS_V_BREAK_PAIR_START) &&
                     strlen(operation->name) <= NAME_MOST;
     return is_named ? cs_arena_printf(arena, "%s - %s", operation->name, id) : id;

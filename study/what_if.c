@@ -4,7 +4,9 @@
 #include <string.h>
 
 #include "models/actions/hazards.h"
+#include "models/actions/imitations.h"
 #include "models/cluster/nodes.h"
+#include "models/sql/data_places.h"
 #include "sim/base/json_writer.h"
 #include "sim/base/spelling.h"
 #include "study/faults/duration.h"
@@ -59,6 +61,39 @@ static const struct cs_operation *operation_at(const struct cs_catalogue *catalo
 {
     const struct cs_failure *failure = &catalogue->list[place / 2];
     return place % 2 == 0 ? &failure->fault : &failure->repair;
+}
+
+/* The same for a run. A lost volume takes its databases along. They are restored after its
+ * repair, once Windows is up. */
+static const struct cs_operation *
+operation_in_run(struct cs_arena *arena, const struct cs_catalogue *catalogue, size_t place)
+{
+    const struct cs_design *design = catalogue->parts->design;
+    const struct cs_operation *fault = &catalogue->list[place / 2].fault;
+    const struct cs_operation *given = operation_at(catalogue, place);
+    if (cs_imitation_of(fault->name, fault->steps) != CS_IMITATES_VOLUME) {
+        return given;
+    }
+    const struct cs_computer *computer = &design->computers[fault->steps->computer];
+    const cs_time up = cs_dist_slowest(&computer->timings[CS_T_COMPUTER_BOOT].dist) + CS_MINUTE;
+    struct cs_action_spec *steps = CS_NEW_ARRAY(arena, struct cs_action_spec,
+                                                given->n_steps + (size_t)design->sql.n_databases);
+    struct cs_operation *whole = CS_NEW(arena, struct cs_operation);
+    *whole = (struct cs_operation){given->name, steps, given->n_steps};
+    memcpy(steps, given->steps, given->n_steps * sizeof *steps);
+    for (int d = 0; d < design->sql.n_databases; d++) {
+        const struct cs_database *database = &design->sql.databases[d];
+        if (database->is_system || database->is_tempdb ||
+            cs_data_destroyed(design, d, fault->steps, fault->n_steps).data != CS_COPIES_ALL) {
+            continue;
+        }
+        struct cs_action_spec step = cs_no_action();
+        step.database = d;
+        step.verb = given == fault ? CS_V_DAMAGE_DATABASE : CS_V_RESTORE_SQLDATABASE;
+        step.delay = given == fault ? 0 : up;
+        steps[whole->n_steps++] = step;
+    }
+    return whole->n_steps > given->n_steps ? whole : given;
 }
 
 /* The first place with this name; SIZE_MAX: there is none. */
@@ -261,9 +296,16 @@ struct cs_fault_match cs_fault_find(struct cs_arena *arena, const struct cs_cata
     if (place == SIZE_MAX) {
         return match;
     }
-    match.operation = operation_at(catalogue, place);
+    match.operation = operation_in_run(arena, catalogue, place);
+    const struct cs_failure *failure = &catalogue->list[place / 2];
+    const struct cs_hazard *process = failure->hazard;
     if (place % 2 == 0) {
-        match.title = title_with_sides(arena, design, &catalogue->list[place / 2]);
+        match.title = title_with_sides(arena, design, failure);
+    }
+    if (place % 2 == 0 && process != NULL && failure->repair.n_steps > 0 &&
+        cs_hazard_is_stall(process) && cs_same_name(process->name, name)) {
+        match.end = &failure->repair;
+        match.lasts = cs_dist_mean(&process->repair.dist);
     }
     return match;
 }
@@ -288,7 +330,7 @@ static const struct cs_scenario *add_faults(const void *context, struct cs_arena
         size_t place = place_of(catalogue, name);
         const struct cs_operation *operation = place == SIZE_MAX
                                                    ? link_named(arena, scenario->design, name)
-                                                   : operation_at(catalogue, place);
+                                                   : operation_in_run(arena, catalogue, place);
         if (operation == NULL) {
             return NULL;
         }

@@ -10,6 +10,9 @@ struct cs_fault_match {
     const char *name;                     /* as given, but with the short name of a machine */
     const struct cs_operation *operation; /* NULL: none, or several */
     const char *title;                    /* "Cluster1: Power loss"; NULL for a repair */
+    /* Of a stall that is named by its failure process: its end, and after how long on average. */
+    const struct cs_operation *end;
+    cs_time lasts;
     const char *several; /* without an operation: all that fit, in quotes; NULL: none does */
     const char *nearest; /* without an operation: what may have been meant; NULL */
 };

@@ -85,12 +85,29 @@ static void say_no_match(const struct cs_args *args, const struct cs_fault_match
     }
 }
 
+/* A stall ends after its usual time, unless a later option ends it. Returns the new count. */
+static size_t add_ends(struct cs_injection *list, const struct cs_injection *ends, size_t given)
+{
+    size_t count = given;
+    for (size_t i = 0; i < given; i++) {
+        bool is_open = ends[i].operation != NULL;
+        for (size_t later = i + 1; is_open && later < given; later++) {
+            is_open = list[later].operation->steps->verb != ends[i].operation->steps->verb;
+        }
+        if (is_open) {
+            list[count++] = ends[i];
+        }
+    }
+    return count;
+}
+
 /* Finds the faults in the catalogue of `faults`. False after a message. */
 static bool read_faults(const struct cs_args *args, struct cs_arena *arena,
                         struct cs_named_faults *faults)
 {
     const char *const *texts = cs_args_values(args, "fault", &faults->count);
-    struct cs_injection *list = CS_NEW_ARRAY(arena, struct cs_injection, faults->count);
+    struct cs_injection *list = CS_NEW_ARRAY(arena, struct cs_injection, 2 * faults->count);
+    struct cs_injection *ends = CS_NEW_ARRAY(arena, struct cs_injection, faults->count);
     struct cs_text title = {0};
     cs_time at = 0;
     for (size_t i = 0; i < faults->count; i++) {
@@ -103,10 +120,12 @@ static bool read_faults(const struct cs_args *args, struct cs_arena *arena,
             return false;
         }
         list[i] = (struct cs_injection){match.operation, at};
+        ends[i] = (struct cs_injection){match.end, at + match.lasts};
         if (match.title != NULL) {
             cs_text_printf(&title, "%s%s", title.length == 0 ? "" : "; ", match.title);
         }
     }
+    faults->count = add_ends(list, ends, faults->count);
     faults->list = list;
     faults->title = title.length == 0 ? texts[0] : cs_text_keep(arena, &title);
     return true;

@@ -97,7 +97,8 @@ static bool find_worst_effects(const struct cs_weak_output *output,
     for (size_t i = 0; i < points->in_list[CS_WEAK_SINGLE]; i++) {
         const struct cs_advice_list *list = points->findings[i].advice;
         for (size_t k = 0; list != NULL && k < list->count; k++) {
-            if (list->list[k].n_changes > 0 && is_shown(output, summary, i, &list->list[k])) {
+            if (list->list[k].n_changes > 0 && !list->list[k].has_own_replay &&
+                is_shown(output, summary, i, &list->list[k])) {
                 shown[count++] = (struct cs_row_advice){&points->findings[i], &list->list[k]};
             }
         }

@@ -111,8 +111,9 @@ bool cs_takes_redundant_parts(const struct cs_design *design, const struct cs_ac
         return fault->network != CS_NONE && is_teamed(design, fault->network);
     }
     if (fault->verb == CS_V_CUT_LINK) {
-        return fault->to_domain != CS_NONE &&
-               cs_link_routes(design, fault->domain, fault->to_domain) > 1;
+        return fault->to_domain == CS_NONE
+                   ? design->infrastructure.domains[fault->domain].two_routes
+                   : cs_link_routes(design, fault->domain, fault->to_domain) > 1;
     }
     return (fault->verb == CS_V_FAIL_STORAGE || fault->verb == CS_V_FAIL_DISK) &&
            design->infrastructure.mirror.present;

@@ -397,12 +397,22 @@ static cs_time check_hangs_for(const struct cs_observed *world)
                : CS_MS * cs_told_poll(world, world->witness, CS_OWP_DeadlockTimeout);
 }
 
+/* A disk reports no error while Windows holds its requests. */
+static cs_time requests_held_for(const struct cs_observed *world)
+{
+    const bool has_mpio = world->mpio == CS_OW_MPIO_USED;
+    const int64_t seconds = cs_told_prop(
+        world, &world->cluster, has_mpio ? CS_OWP_PDORemovePeriod : CS_OWP_MaxRequestHoldTime);
+    return world->resources[world->witness].disk >= 0 ? seconds * CS_SECOND : 0;
+}
+
 static void see_o68(struct cs_case *of, const struct cs_record *record)
 {
     struct cs_observed *world = of->world;
     bool witness = world->subject.type == CS_OW_RESOURCE && world->subject.index == world->witness;
     if (witness_fails(world, record) && cs_duty_find(of, REPORTED, 0) == NULL) {
-        open_o68(of, record, REPORTED, 5 * CS_MINUTE + check_hangs_for(world));
+        open_o68(of, record, REPORTED,
+                 5 * CS_MINUTE + check_hangs_for(world) + requests_held_for(world));
     }
     if (record->kind == CS_KIND_EVENT && record->value == 1558) {
         cs_duty_kept(of, cs_duty_find(of, REPORTED, 0));
@@ -653,7 +663,8 @@ const struct cs_rule_code cs_rules_resource_faults[] = {
       "facts O68, 3.4.d, 3.4.e, N28, N40, EVT, W32:witnessrestartinterval, "
       "W32:resources-retryperiodonfailure; the limit of 5 min is assumed",
       "the witness can no longer be used, or its resource fails, and the cluster has quorum",
-      "event 1558 is logged within 5 min, plus DeadlockTimeout if its check hangs; the witness is "
+      "event 1558 is logged within 5 min, plus DeadlockTimeout if its check hangs, and the time "
+      "for which requests to a disk are held; the witness is "
       "retried when WitnessRestartInterval is over, a disk when its RetryPeriodOnFailure is. No "
       "event is due if its owner fails before the "
       "next check, or a damaged volume is moved and checked first (facts 4.1.l)",

@@ -26,7 +26,7 @@ const char *cs_say_worst(const struct cs_document *words, const struct cs_goal *
         return cs_doc_fixed(words, CS_T_ALL_DATA);
     }
     if (standing->value == 0) {
-        return cs_doc_fixed(words, CS_T_NONE);
+        return cs_doc_fixed(words, CS_T_NO_OUTAGE);
     }
     const char *span = cs_weak_span(&weak, standing->value);
     if (standing->lasts) {
@@ -56,7 +56,7 @@ static const char *with_frequency(const struct cs_assessment_summary *summary,
                                   const struct cs_goal *goal, const char *worst,
                                   const struct cs_single_standing *standing)
 {
-    return standing->misses > 0
+    return standing->misses > 0 && !standing->loses_recordings /* which have no rate */
                ? CS_SAID(summary->words, CS_T_WEAK_HOW_OFTEN, {"text", worst},
                          {"frequency", say_frequency(summary, goal, standing->misses)})
                : worst;

@@ -105,6 +105,23 @@ static const struct cs_advice *to_measure(const struct cs_advice_list *advice)
 
 /* The recommendation that saves most, whether it is enough and what it makes worse; and what to
  * measure. */
+/* The best change that needs no purchase, if the first one does. */
+static void say_free_advice(struct cs_document *document, const struct cs_advice_list *advice)
+{
+    for (const struct cs_advice *it = advice->list + 1;
+         advice->list->purchases > 0 && it < advice->list + advice->count; it++) {
+        if (it->kind == CS_ADVICE_CHANGE && it->purchases == 0 && it->before > it->after) {
+            cs_doc_text(
+                document, CS_INK_PLAIN,
+                FILLED(document, CS_T_ADVICE_FIRST_FREE, {"title", it->title},
+                       {"span", cs_doc_span(document->report, it->before - it->after)},
+                       {"name", cs_service_name(document->arena, document->report->story->language,
+                                                it->service)}));
+            return;
+        }
+    }
+}
+
 static void say_advice(struct cs_document *document, const struct cs_summary *summary)
 {
     const struct cs_advice_list *advice = document->report->advice;
@@ -141,6 +158,7 @@ static void say_advice(struct cs_document *document, const struct cs_summary *su
                     !cs_has_side_effects(&best)
                         ? text
                         : cs_arena_printf(document->arena, "%s %s", text, best.side_effects->text));
+        say_free_advice(document, advice);
     } else if (advice->list[0].kind == CS_ADVICE_PROCEDURE) {
         cs_doc_text(document, CS_INK_PLAIN,
                     FILLED(document, CS_T_PROCEDURE_FIRST, {"title", advice->list[0].title},

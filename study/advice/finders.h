@@ -50,7 +50,7 @@ cs_design_finder cs_propose_default;
 
 /* operations.c */
 cs_record_finder cs_propose_start_after_repair, cs_propose_start_after_alert, cs_propose_runbook,
-    cs_propose_resume, cs_propose_other_order;
+    cs_propose_resume, cs_propose_other_order, cs_propose_earlier_retry;
 cs_cause_finder cs_propose_faster_repair;
 
 /* Whether the trace has a repair after the record. */

@@ -115,6 +115,37 @@ bool cs_advise_manual_start(const struct cs_evidence *e, struct cs_advice *advic
     return true;
 }
 
+bool cs_propose_earlier_retry(const struct cs_evidence *e, const struct cs_record *record,
+                              struct cs_candidate *c)
+{
+    const struct cs_design *design = e->scenario->design;
+    if (record->kind != CS_KIND_REPAIR || retry_across(e, record) == NULL) {
+        return false;
+    }
+    /* The next failure may hit any of them. Windows refuses less than their RestartPeriod. */
+    int64_t period = 0;
+    for (int pass = 0; pass < 2; pass++) {
+        for (int r = 0; r < design->n_resources; r++) {
+            const struct cs_resource *it = &design->resources[r];
+            const int64_t least = it->props[CS_P_RESTART_PERIOD].value;
+            if (design->groups[it->group].is_core) {
+                continue;
+            }
+            period = least > period ? least : period;
+            if (pass == 1 && period > 0 && it->props[CS_P_RETRY_PERIOD].value > period) {
+                c->words.value = cs_arena_printf(e->arena, "%" PRId64, period);
+                cs_candidate_set(e->arena, c, c->words.value,
+                                 "Groups[%s].Resources[%s].RetryPeriodOnFailure",
+                                 design->groups[it->group].name, it->name);
+            }
+        }
+    }
+    c->title = CS_T_ADVICE_RETRY_EARLIER;
+    c->words.other = cs_say_span(e->arena, (double)(period * CS_MS));
+    c->detail = "all";
+    return c->changes.count > 0;
+}
+
 bool cs_is_repair_ahead(const struct cs_evidence *e, const struct cs_record *record)
 {
     while (record < e->story->end && record->kind != CS_KIND_REPAIR) {

@@ -61,7 +61,8 @@ struct cs_advice {
     const char *const *announces;
     size_t n_announces;
     /* "client/Log in": the most important service (without XProtect: role) that a change helps.
-     * The same in all of a run's list. Of a campaign, the id of a subject: "client/Recording". */
+     * The same in all of a run's list, but for a free change after purchases. Of a campaign, the id
+     * of a subject: "client/Recording". */
     const char *service;
     cs_time before, after; /* its total downtime in the run (campaign: a year) */
     cs_time planned;       /* of a procedure: no service has more in 19 of 20 runs */
@@ -72,6 +73,7 @@ struct cs_advice {
     const char *effect;    /* "Log in: 3 min 12 s instead of 33 min 9 s" */
     const char *drawback;  /* a sentence */
     const char *unhelped;  /* sentences: lost data, equals of the service that stay down; NULL */
+    bool has_own_replay;   /* of a weak point: the figures are for its failure with the repair */
     bool trades_data;      /* it ends the outage, but then a target for data loss is missed */
     bool saves_data;       /* the run loses data only without the change */
     /* Makes the change when added to the command; quoted for a shell. "": there is nothing to

@@ -266,6 +266,27 @@ static bool has_alternative(struct cs_trials kept, const struct cs_trial *trial)
     return false;
 }
 
+/* The free trial that helps the most important service most; false if none helps any. */
+static bool find_free(const struct advisor *advisor, struct cs_trial *best, size_t *place)
+{
+    for (*place = 0; *place < advisor->services.count; ++*place) {
+        const cs_time total = advisor->services.list[*place].served->total;
+        *best = (struct cs_trial){0};
+        for (size_t i = 0; i < advisor->trials.count; i++) {
+            const struct cs_trial *it = &advisor->trials.list[i];
+            const cs_time gain = total - it->downtime[*place].total;
+            if (it->candidate->purchases == 0 && gain > best->gain && helps(advisor, it, *place)) {
+                *best = *it;
+                best->gain = gain;
+            }
+        }
+        if (best->candidate != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Keeps the trials that help the most important service that any of them helps, the best first.
  * Returns the place of that service. */
 static size_t keep_useful(struct advisor *advisor)
@@ -382,34 +403,56 @@ static void recommend(struct advisor *advisor, const struct cs_trial *trial, siz
     advisor->measured = place;
 }
 
-/* Adds the best trials, as far as there is room, whose design reviews and repetitions agree. */
+/* Recommends the trial if its design review and repetitions agree. `own` is the median without it.
+ * False when the user interrupted it. */
+static bool confirm_trial(struct advisor *advisor, struct cs_trial *trial, size_t place,
+                          cs_time own, struct cs_side_effect_tests *tests)
+{
+    cs_time median = 0;
+    trial->review = cs_review_change_of(advisor->arena, advisor->run->source,
+                                        advisor->evidence.review, trial->candidate->changes);
+    if (!trial->review.is_accepted) {
+        return true;
+    }
+    if (!find_median(advisor, trial, &median)) {
+        return false;
+    }
+    if (median <= own) {
+        recommend(advisor, trial, place, tests);
+    }
+    return true;
+}
+
+/* Adds the best trials, as far as there is room. If all are purchases, the best free one follows,
+ * also if it helps only a less important service. */
 static bool confirm(struct advisor *advisor)
 {
     const struct cs_advised_run *run = advisor->run;
-    size_t place = keep_useful(advisor);
+    struct cs_advice_list *result = advisor->result;
+    struct cs_trial free_trial;
+    size_t free_place = 0;
+    bool lacks_free = find_free(advisor, &free_trial, &free_place);
+    const size_t place = keep_useful(advisor);
     cs_time own = 0;
-    if (advisor->trials.count > 0 && !find_median(advisor, NULL, &own)) {
-        return false;
-    }
+    bool is_whole = advisor->trials.count == 0 || find_median(advisor, NULL, &own);
     struct cs_scenario seeded = *run->scenario;
     seeded.seed = run->options.seed;
     struct cs_side_effect_tests *tests = cs_side_effect_tests_new(advisor->arena, &seeded);
-    for (size_t i = 0; i < advisor->trials.count && advisor->result->count < CS_ADVICE_SHOWN; i++) {
-        struct cs_trial *trial = &advisor->trials.list[i];
-        cs_time median = 0;
-        trial->review = cs_review_change_of(advisor->arena, run->source, advisor->evidence.review,
-                                            trial->candidate->changes);
-        if (!trial->review.is_accepted) {
-            continue;
-        }
-        if (!find_median(advisor, trial, &median)) {
-            return false;
-        }
-        if (median <= own) {
-            recommend(advisor, trial, place, tests);
-        }
+    for (size_t i = 0; is_whole && i < advisor->trials.count && result->count < CS_ADVICE_SHOWN;
+         i++) {
+        is_whole = confirm_trial(advisor, &advisor->trials.list[i], place, own, tests);
     }
-    return cs_side_effects_find(tests, advisor->workers);
+    for (size_t i = 0; i < result->count; i++) {
+        lacks_free = lacks_free && result->list[i].purchases > 0;
+    }
+    if (is_whole && lacks_free && result->count > 0) {
+        const bool was_solved = advisor->is_solved;
+        result->count -= result->count == CS_ADVICE_SHOWN;
+        is_whole = confirm_trial(advisor, &free_trial, free_place, own, tests);
+        advisor->measured = place;
+        advisor->is_solved = was_solved;
+    }
+    return is_whole && cs_side_effects_find(tests, advisor->workers);
 }
 
 static bool recovers_by_itself(const struct cs_story *story, const struct cs_served *served)

@@ -14,6 +14,7 @@ enum { LENGTHS_MOST = 3 };
 struct timeout {
     cs_time now;     /* for which it waits */
     cs_time usual;   /* its default, which is a remedy of its own */
+    cs_time advised; /* the most that its maker recommends, which gets no further margin; 0: none */
     cs_time longest; /* that is proposed */
     cs_time step;    /* proposals are multiples of it */
     bool (*outlasts)(const struct cs_design *design, enum cs_verb_id verb);
@@ -34,6 +35,7 @@ static void note_length(struct timeout *it, cs_time length)
         return;
     }
     cs_time wait = rounded_up(length / 5 > 2 * CS_SECOND ? length + length / 5 : least, it->step);
+    wait = least <= it->advised && wait > it->advised ? it->advised : wait;
     wait = wait <= it->usual ? 0 : wait < it->longest ? wait : it->longest;
     for (int i = 0; i < LENGTHS_MOST && wait > 0 && wait != it->waits[i]; i++) {
         if (wait > it->waits[i]) {
@@ -133,6 +135,18 @@ static void name_property(const struct cs_evidence *e, enum cs_prop_id property,
     c->words.value = cs_arena_printf(e->arena, "%" PRId64, value);
 }
 
+/* A further property that must be set with the one in the title. */
+static void name_further(const struct cs_evidence *e, enum cs_prop_id property, int64_t value,
+                         struct cs_candidate *c)
+{
+    const char *also = CS_FILLED(e->arena, cs_advice_language(), CS_T_ADVICE_OUTLAST_ALSO,
+                                 {"name", cs_props[property].name},
+                                 {"value", cs_arena_printf(e->arena, "%" PRId64, value)});
+    c->words.where = c->words.where == NULL
+                         ? also
+                         : cs_arena_printf(e->arena, "%s %s", c->words.where, also);
+}
+
 static bool is_network_fault(enum cs_verb_id verb)
 {
     return verb == CS_V_FAIL_NETWORK || verb == CS_V_PULL_CABLE || verb == CS_V_FAIL_SWITCH ||
@@ -203,14 +217,17 @@ static void extend_leases(const struct cs_evidence *e, cs_time wait, struct cs_c
     const struct cs_design *design = e->scenario->design;
     const int64_t wanted = 2 * (wait - CS_SECOND) / 1000, most = cs_props[CS_P_LEASE_TIMEOUT].most;
     const int64_t lease = wanted < most ? wanted : most;
+    const size_t before = c->changes.count;
     for (int g = 0; g < design->sql.n_groups; g++) {
         const struct cs_resource *it = &design->resources[design->sql.groups[g].resource];
         if (it->props[CS_P_LEASE_TIMEOUT].value < lease) {
-            c->title = CS_T_ADVICE_OUTLAST_LEASE;
             cs_candidate_set(e->arena, c, cs_arena_printf(e->arena, "%" PRId64, lease),
                              "Groups[%s].Resources[%s].LeaseTimeout",
                              design->groups[it->group].name, it->name);
         }
+    }
+    if (c->changes.count > before) {
+        name_further(e, CS_P_LEASE_TIMEOUT, lease, c);
     }
 }
 
@@ -232,9 +249,7 @@ static void raise_thresholds(const struct cs_evidence *e, cs_time wait, struct c
                                                                                     : beats;
         beats = beats < cs_props[it->threshold].most ? beats : cs_props[it->threshold].most;
         if (beats > 0 && beats > design->props[it->threshold].value) {
-            if (c->changes.count == 0) {
-                name_property(e, it->threshold, beats, c);
-            }
+            (c->changes.count == 0 ? name_property : name_further)(e, it->threshold, beats, c);
             set_property(e, it->threshold, beats, c);
             same_subnet = it == routes ? beats : same_subnet;
         }
@@ -249,7 +264,10 @@ bool cs_propose_tolerance(const struct cs_evidence *e, int place, struct cs_cand
     if (place >= LENGTHS_MOST || design->pair.present) {
         return place < LENGTHS_MOST && raise_pair_timeout(e, place, c);
     }
-    struct timeout it = {.now = CS_NEVER, .step = 5 * CS_SECOND, .outlasts = stops_heartbeats};
+    struct timeout it = {.now = CS_NEVER,
+                         .advised = 40 * CS_SECOND /* facts N6 */,
+                         .step = 5 * CS_SECOND,
+                         .outlasts = stops_heartbeats};
     for (const struct route *route = routes; route < routes + CS_LEN(routes); route++) {
         const cs_time delay = design->props[route->delay].value * 1000;
         if (cs_property_applies(design, route->threshold) &&

@@ -2,6 +2,7 @@
  * candidates. Each changed design is made once, and replays the rows without a trace. */
 #include <string.h>
 
+#include "models/actions/restores.h"
 #include "study/advice/advice.h"
 #include "study/advice/finders.h"
 #include "study/advice/guidance.h"
@@ -51,6 +52,7 @@ struct row {
     const struct cs_story *story;
     const struct cs_outages *outages;
     struct cs_runs *runs; /* of the design as it is */
+    bool is_stall;        /* the replay also has the end of its failure */
 };
 
 /* ---- Changed designs ---- */
@@ -123,7 +125,7 @@ static bool find_runs(const struct advisor *advisor, struct design *design, cons
     struct cs_arena *arena = row->story->arena;
     struct cs_injection *faults = CS_COPY_ARRAY(arena, row->variant.faults, row->variant.n_faults);
     bool has = design->bench.arena != NULL;
-    for (size_t i = 0; has && i < row->variant.n_faults; i++) {
+    for (size_t i = 0; has && !row->is_stall && i < row->variant.n_faults; i++) {
         faults[i].operation = cs_same_fault(design->catalogue, advisor->own.scenario.design,
                                             faults[i].operation);
         has = faults[i].operation != NULL;
@@ -254,8 +256,11 @@ static struct cs_trials find_trials(struct advisor *advisor, const struct row *r
     for (size_t i = 0; i < candidates.count; i++) {
         struct cs_candidate *candidate = &candidates.list[i];
         struct cs_trial *trial = &trials.list[trials.count];
-        if (evidence->with_forbidden &&
-            !cs_is_candidate_forbidden(advisor->own.scenario.design, candidate)) {
+        const bool is_timeout = candidate->remedy == CS_R_IO_TIMEOUT ||
+                                candidate->remedy == CS_R_TOLERANCE;
+        if ((row->is_stall && !is_timeout) ||
+            (evidence->with_forbidden &&
+             !cs_is_candidate_forbidden(advisor->own.scenario.design, candidate))) {
             continue;
         }
         candidate->changes = cs_design_changes(advisor->scratch, candidate->changes);
@@ -379,6 +384,46 @@ static void advise(struct advisor *advisor, const struct row *row, struct cs_adv
     }
 }
 
+/* A replay has no repair, so no timeout helps it. A failure that is over within minutes is replayed
+ * again, with its slowest repair. */
+static void advise_on_stall(struct advisor *advisor, struct row row, struct cs_advice_list *advice)
+{
+    struct cs_arena *arena = row.story->arena;
+    const struct cs_weak_search *search = advisor->search;
+    const struct cs_failure *failure =
+        search->singles[row.finding->steps->failure - search->failures].failure;
+    if (row.finding->kind != CS_WEAK_SINGLE || failure->repaired_as == NULL ||
+        !cs_hazard_is_stall(failure->repaired_as) || failure->repair.n_steps == 0) {
+        return;
+    }
+    const cs_time length = cs_dist_slowest(&failure->repaired_as->repair.dist);
+    const struct cs_injection faults[] = {row.variant.faults[0],
+                                          {&failure->repair, row.variant.faults->at + length}};
+    row.is_stall = true;
+    row.variant.faults = faults;
+    row.variant.n_faults = CS_LEN(faults);
+    row.runs = &(struct cs_runs){.arena = arena, .bench = &advisor->own, .variant = row.variant};
+    row.scenario = cs_variant_scenario(arena, &row.variant);
+    row.story = cs_variant_story(arena, &row.variant);
+    row.outages = cs_outages_of_users(row.story);
+    struct cs_weak_outage outage = *row.outage;
+    const struct cs_downtime own = cs_outcome_in(row.runs, 0, outage.service->id);
+    outage.downtime = own.total;
+    outage.lasts = own.lasts;
+    row.outage = &outage;
+    const struct cs_evidence evidence = evidence_of(advisor, &row);
+    const struct cs_trials trials = own.total == 0 ? (struct cs_trials){0}
+                                                   : find_trials(advisor, &row, &evidence);
+    if (trials.count > 0) {
+        struct cs_advice *it = &advice->list[advice->count++];
+        *it = advice_of(advisor, &row, trials.list);
+        it->saved = it->before - it->after;
+        it->has_own_replay = true;
+        it->effect = CS_FILLED(advisor->arena, cs_advice_language(), CS_T_ADVICE_IF_STALL,
+                               {"effect", it->effect}, {"span", cs_advice_span(row.story, length)});
+    }
+}
+
 /* The ids of the forbidden changes that would help the row; NULL: none. */
 static const char *forbidden_help(struct advisor *advisor, const struct row *row)
 {
@@ -432,6 +477,10 @@ static bool advise_row(void *context, size_t job, const void *result)
     struct cs_advice_list *advice = &advisor->lists[job];
     advice->list = CS_NEW_ARRAY(advisor->arena, struct cs_advice, CS_ADVICE_SHOWN + 2);
     row.outage = outages;
+    advise_on_stall(advisor, row, advice);
+    if (advice->count > 0) {
+        return true;
+    }
     advise(advisor, &row, advice);
     while (row.outage < outages + row.finding->n_outages - 1 && !row.outage->lasts) {
         row.outage++;
@@ -502,7 +551,7 @@ bool cs_advise_weak_points(struct cs_arena *arena, const struct cs_source *sourc
                 .scenario = *cs_weak_replay(scratch, search, points->findings).scenario},
         .lists = CS_NEW_ARRAY(arena, struct cs_advice_list, points->n_findings),
         .forbidden = CS_NEW_ARRAY(scratch, const char *, points->n_findings)};
-    advisor.own.room = most_steps(&advisor);
+    advisor.own.room = most_steps(&advisor) + search->catalogue->most_steps; /* and a repair */
     advisor.tests = cs_side_effect_tests_new(arena, &advisor.own.scenario);
     const struct cs_batch batch = {
         .count = points->n_findings, .run = trace_row, .take = advise_row, .context = &advisor};

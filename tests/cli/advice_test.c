@@ -104,7 +104,9 @@ static int check_each(const char *command, const cJSON *result, const char *key)
         cr_expect_null(strstr(text_of(advice, "title"), "..."), "%s", text_of(advice, "title"));
         cr_expect_null(strstr(text_of(advice, "effect"), "..."), "%s", text_of(advice, "effect"));
         bool is_of_first = strcmp(id, text_of(list->child, "service")) == 0;
-        cr_expect(is_of_first || cJSON_HasObjectItem(result, "subjects"), "%s", command);
+        cr_expect(is_of_first || cJSON_HasObjectItem(result, "subjects") ||
+                      number_of(advice, "purchases") == 0,
+                  "%s", command);
         cr_expect_null(strstr(option, "SameSubnetThreshold=10"), "%s", command);
         if (option[0] == '\0') {
             continue;
@@ -349,9 +351,11 @@ Test(advice, names_a_single_point_of_failure)
 {
     expect_titles(LIBRARY "xprotect/xp-disk-lost.json",
                   "Keep a second copy of disk Data on other storage, and backups elsewhere\n");
-    expect_titles(GUIDE "--fault FailStorage --fault 'RepairStorage after 15m'",
-                  "Mirror the shared storage to a second array, with a witness\n"
-                  "Start SQL Server (SQLCLUSTER) manually right after the repair\n");
+    expect_titles(
+        GUIDE "--fault FailStorage --fault 'RepairStorage after 15m'",
+        "Mirror the shared storage to a second array, with a witness\n"
+        "Start SQL Server (SQLCLUSTER) manually right after the repair\n"
+        "Let the cluster retry failed resources every 15 min (RetryPeriodOnFailure 900000)\n");
 }
 
 Test(advice, moves_both_witnesses_out_of_the_lost_room)

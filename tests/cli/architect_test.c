@@ -205,3 +205,73 @@ Test(architect, a_standby_for_branches_alone_is_in_one_of_them)
         "s.json",
         0, "true\n");
 }
+
+/* ---- The free cure in each command ---- */
+
+Test(architect, weak_points_gives_a_stall_of_the_design_its_timeout)
+{
+    expect_has(INIT
+               "--template sql --storage iscsi; " SINGLE
+               "--details --set 'Failures.Stall={Do:[{do:FailStorage}],Undo:[{do:RepairStorage}],"
+               "Every:30d,Repair:\"uniform(70s, 100s)\"}'",
+               0, "Raise MaxRequestHoldTime from 60 to 120", "if the failure lasts 1 min 40 s");
+}
+
+Test(architect, a_purchase_has_the_best_free_change_beside_it)
+{
+    expect_has(INIT "--template xprotect --sql availability-group --hosts 2; " RUN
+                    "--fault 'FailNetwork Public' --fault 'FailNetwork Heartbeat after 0s' --fault "
+                    "'RepairNetwork Public after 25s' --fault 'RepairNetwork Heartbeat after 0s'",
+               0, "Recommendation: Add a second switch",
+               "Without a purchase: Raise SameSubnetThreshold");
+}
+
+Test(architect, a_room_with_two_routes_is_not_cut_off_by_a_single_failure)
+{
+    expect_has(INIT
+               "--template xprotect --rooms 2 --switches 2 --routes 2 --control-room C; " SINGLE
+               "--target 'Log in=network 5m'",
+               0, "Targets met after each single failure");
+}
+
+#define ONE_SERVER "@ init design d.json --template xprotect --nodes SRV >o; "
+
+Test(architect, a_lost_volume_loses_its_data_in_a_run)
+{
+    expect_has(ONE_SERVER "@ run d.json --runs 1 --width 900 --fault 'Volume of SRV' "
+                          "--target 'Surveillance=data loss 1m' --require-targets",
+               1, "Surveillance, data loss", "Missed");
+}
+
+Test(architect, the_repair_of_a_lost_volume_includes_the_restore_in_a_run)
+{
+    expect_has(ONE_SERVER "@ run d.json --runs 1 --width 900 --fault 'Volume of SRV' "
+                          "--fault 'Undo Volume of SRV after 2h' --target 'Log in=storage 4h' "
+                          "--set 'SqlServer.Databases[Surveillance].RestoreTime=3h' "
+                          "--require-targets",
+               1, "is restored from its last backup", "5 h 4 min  Missed");
+}
+
+#define WITH_MPIO "@ init design d.json --template xprotect --storage mpio --controllers 2 >o; "
+
+Test(architect, a_stall_of_minutes_gets_its_timeout)
+{
+    expect_has(WITH_MPIO "@ run d.json --width 900 --fault FailStorage "
+                         "--fault 'RepairStorage after 6m'",
+               0, "Recommendation: Raise PDORemovePeriod from 20 to 450");
+}
+
+Test(architect, a_stall_that_is_named_by_its_process_ends_in_a_run)
+{
+    expect_lacks(WITH_MPIO "@ run d.json --width 900 --fault Stall --set 'Failures[Stall]="
+                           "{Do:[{do:FailStorage}],Undo:[{do:RepairStorage}],"
+                           "Every:\"exponential(90d)\",Repair:45s}'",
+                 0, "Recommendation: Raise PDORemovePeriod", "ongoing");
+}
+
+Test(architect, an_hour_until_the_next_retry_gets_the_setting)
+{
+    expect_has(WITH_MPIO "@ run d.json --width 900 --fault 'FailNetwork Public' "
+                         "--fault 'RepairNetwork Public after 25s' --target 'Log in=2m'",
+               1, "retry failed resources every 15 min (RetryPeriodOnFailure 900000)");
+}

@@ -504,7 +504,7 @@ Test(architectures, servers_that_leave_a_datastore_buy_disks_or_hardware)
 Test(architectures, a_choice_with_more_downtime_names_its_reason)
 {
     expect_has("@ init design d.json --template xprotect --sites 2 --routes 2 --control-room A,B "
-               "--target 'Log in=2m' >o; " COMPARE "--width 900",
+               "--target 'Log in=3m' >o; " COMPARE "--width 900",
                0, "This one misses after the fewest types of failure.");
 }
 

@@ -68,6 +68,7 @@ export const CASES = {
     HEARTBEATS: small({ 'Cluster.SameSubnetThreshold': 90, 'Cluster.CrossSubnetThreshold': 90 }, LOSE_N1),
     TOLERANCE: made('xprotect', { 'Cluster.SameSubnetThreshold': 3 },
         on('10m', 'Freeze', { node: 'Cluster1' }), on('10m12s', 'Thaw', { node: 'Cluster1' })),
+    IO_TIMEOUT: made('xprotect', {}, on('10m', 'FailStorage'), on('11m30s', 'RepairStorage')),
     VOTES: made('quorum-5', { 'Cluster.DynamicQuorum': 0 },
         ...[3, 4, 5].map(number => on(`${number}0m`, 'PowerLoss', { node: `N${number}` }))),
     AUTOMATIC: small({ 'Groups[App].Priority': 0 }, LOSE_N1),
@@ -169,6 +170,7 @@ const NOT_FOR_RUNS = [
     'BACKUPS_APART',
     'NODE',
     'EDGE_STORAGE',
+    'VIDEO_COPY',
     'POWER',
 ];
 export const KINDS = [...new Set([...readFileSync('study/advice/advice.def', 'utf8')

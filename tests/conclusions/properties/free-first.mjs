@@ -1,5 +1,6 @@
 // No value of a documented timeout meets a target for which the advice buys something or gives up.
 import { SHORT_YEARS } from '../design.mjs';
+import { subjectOf } from '../figures.mjs';
 import { HICCUPS } from '../hiccups.mjs';
 
 /** @import { Check } from '../property.mjs' */
@@ -11,10 +12,8 @@ const YEAR_US = 8766 * 3600e6;
 const YEARS = SHORT_YEARS / 10; // enough for weekly failures
 const NOTABLE = 1.5; // a setting must shorten the downtime by this factor
 
-/** @type {Record<string, [string, string]>} by template: the name for --target, and the id */
-const SERVICES = {
-    xprotect: ['Log in', 'client/Log in'], sql: ['SQL Server', 'group/SQL Server'], generic: ['App', 'group/App'],
-};
+/** By template. @type {Record<string, string>} */
+const SERVICES = { xprotect: 'Log in', sql: 'SQL Server', generic: 'App' };
 
 /**
  * Each hiccup that fits, in a flawless design that has no other failure and no target.
@@ -27,11 +26,19 @@ function* planted({ options, flaw, random, init }) {
             const design = init(`calm${i}`, options, []).edited(`hiccup${i}`, content => {
                 content.Failures = { Defaults: false, ...hiccup.failures(length) };
             });
-            const [name, id] = SERVICES[`${options.template}`] ?? ['', ''];
-            yield { hiccup, length, design, name, id };
+            yield { hiccup, length, design, name: `${SERVICES[`${options.template}`]}` };
         }
     }
 }
+
+/**
+ * The figure of the service, at its worst control room.
+ * @param {Json} result
+ * @param {string} name
+ * @param {(service: Json) => number} figure
+ */
+const worstOf = (result, name, figure) => Math.max(
+    .../** @type {Json[]} */ (result.services).filter(service => subjectOf(service.id) === name).map(figure));
 
 /**
  * A figure between that of the design and that of its best setting; 0 if no setting helps notably.
@@ -47,15 +54,15 @@ function reachableBySetting(design, settings, measure) {
 
 /** @type {Check} */
 function runAdvisesSetting(sample, expect) {
-    for (const { hiccup, length, design, name, id } of planted(sample)) {
+    for (const { hiccup, length, design, name } of planted(sample)) {
         const { fault, repair } = hiccup.faults(design.content());
         const faults = ['--fault', fault, '--fault', `${repair} after ${length}`];
-        const limit = reachableBySetting(design, hiccup.settings, it => it.run(...faults, '--runs', '1')
-            .services.find((/** @type {Json} */ service) => service.id === id).total_us);
+        const limit = reachableBySetting(design, hiccup.settings,
+            it => worstOf(it.run(...faults, '--runs', '1'), name, service => service.total_us));
         if (limit > 0) {
             const run = design.run(...faults, '--target', `${name}=${Math.round(limit / 1e6)}s`);
             const [first] = run.recommendations;
-            expect(first?.purchases === 0 && first.targetsFixed > 0,
+            expect(first?.purchases === 0 && first.after_us <= limit,
                 `a setting outlasts ${hiccup.name}, but the advice is: ${first?.title}`, run);
         }
     }
@@ -63,9 +70,9 @@ function runAdvisesSetting(sample, expect) {
 
 /** @type {Check} */
 function assessBuysNothing(sample, expect) {
-    for (const { hiccup, design, name, id } of planted(sample)) {
-        const limit = reachableBySetting(design, hiccup.settings, it => it.campaign(YEARS)
-            .services.find((/** @type {Json} */ service) => service.id === id).downtimeYear_us.value);
+    for (const { hiccup, design, name } of planted(sample)) {
+        const limit = reachableBySetting(design, hiccup.settings,
+            it => worstOf(it.campaign(YEARS), name, service => service.downtimeYear_us.value));
         if (limit > 0) {
             const result = design.ask('assess', '--years', `${YEARS}`, '--jobs', '1', '--forbid', 'architecture',
                 '--target', `${name}=${(100 - 100 * limit / YEAR_US).toFixed(4)}%`);
