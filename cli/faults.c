@@ -10,6 +10,7 @@
 #include "sim/base/json_writer.h"
 #include "study/faults/catalogue.h"
 #include "study/faults/duration.h"
+#include "study/faults/variations.h"
 
 /* ---- JSON ---- */
 
@@ -63,9 +64,13 @@ static void put_nodes(struct cs_text *out, const struct cs_design *design, cs_no
     cs_text_puts(out, "]");
 }
 
-static void put_part(struct cs_text *out, const struct cs_design *design,
+/* A menu with faults for each of more nodes than this would be too long. */
+enum { NODES_OFFERED = 4 };
+
+static void put_part(struct cs_text *out, struct cs_arena *arena, const struct cs_design *design,
                      const struct cs_design_part *part)
 {
+    const struct cs_variations variations = cs_variations_of(arena, design, part, NODES_OFFERED);
     cs_json_begin(out, NULL, "{");
     cs_json_text(out, "id", part->id);
     cs_json_text(out, "type", cs_part_kinds[part->kind].name);
@@ -80,6 +85,9 @@ static void put_part(struct cs_text *out, const struct cs_design *design,
             if (cs_fault_is_planned(&part->faults[i]) == planned) {
                 put_fault(out, design, &part->faults[i]);
             }
+        }
+        for (size_t i = 0; !planned && i < variations.count; i++) {
+            put_fault(out, design, &variations.list[i]);
         }
         cs_text_puts(out, "]");
     }
@@ -161,7 +169,7 @@ static void put_list(struct cs_text *out, struct cs_arena *arena,
     }
     cs_json_begin(out, "components", "[");
     for (size_t i = 0; i < list->count; i++) {
-        put_part(out, design, &list->parts[i]);
+        put_part(out, arena, design, &list->parts[i]);
     }
     cs_text_puts(out, "]");
     cs_json_begin(out, "services", "[");
@@ -226,6 +234,23 @@ static const struct cs_design_part *heading_of(const struct cs_failure *failure)
     return failure->type == NULL ? NULL : failure->part;
 }
 
+static void print_variations(struct cs_paper *paper, struct cs_arena *arena,
+                             const struct cs_part_list *parts)
+{
+    cs_paper_gap(paper);
+    cs_paper_text(paper, 0, CS_INK_BOLD, "Further faults on request");
+    cs_paper_text(paper, 2, CS_INK_PLAIN,
+                  "With Break, the target doesn't start. With Block, it runs but serves nobody. "
+                  "These faults have no rate, so campaigns and weak-points leave them out.");
+    for (const struct cs_design_part *it = parts->parts; it < parts->parts + parts->count; it++) {
+        const struct cs_variations all = cs_variations_of(arena, parts->design, it, NODES_OFFERED);
+        for (const struct cs_fault *fault = all.list; fault < all.list + all.count; fault++) {
+            cs_paper_text(paper, 4, CS_INK_PLAIN,
+                          cs_variation_spelling(arena, parts->design, &fault->action));
+        }
+    }
+}
+
 static void print_details(struct cs_paper *paper, struct cs_arena *arena,
                           const struct cs_catalogue *catalogue)
 {
@@ -242,6 +267,7 @@ static void print_details(struct cs_paper *paper, struct cs_arena *arena,
         }
         print_failure(paper, arena, catalogue->parts->design, &catalogue->list[i]);
     }
+    print_variations(paper, arena, catalogue->parts);
     print_left_out(paper, arena, catalogue);
 }
 
@@ -260,10 +286,12 @@ static bool is_in_row(const struct cs_failure *failure, enum cs_part_id row)
     return !failure->planned && (failure->part == NULL ? CS_PT_NONE : failure->part->kind) == row;
 }
 
+enum { COUNT = 14 }; /* the width of the first column */
+
 /* "2 nodes  Server hardware failure, Not responding …". */
 static void print_row(struct cs_paper *paper, const struct screen *screen, enum cs_part_id row)
 {
-    enum { COUNT = 14, KINDS_SHOWN = 12 };
+    enum { KINDS_SHOWN = 12 };
     const struct cs_catalogue *catalogue = screen->catalogue;
     const char *kinds[KINDS_SHOWN + 1];
     size_t n_kinds = 0;
@@ -315,6 +343,10 @@ static void print_screen(struct cs_paper *paper, const struct screen *screen)
         }
     }
     print_row(paper, screen, CS_PT_NONE);
+    const struct cs_cell further[] = {
+        {"On request", COUNT, CS_INK_BOLD},
+        {"A service doesn't start, or serves nobody, on one machine or on all", 0, CS_INK_PLAIN}};
+    cs_paper_row(paper, 2, further, CS_LEN(further));
     print_left_out(paper, screen->arena, screen->catalogue);
     cs_paper_gap(paper);
     if (screen->example != NULL) {

@@ -185,7 +185,8 @@ static int apply_table(const struct cs_args *args, const struct cs_first *first,
     struct cs_change unknown[5] = {{"XProtect.Product", "null"}, {"XProtect.Version", "null"}};
     size_t count = first->roles == CS_FIRST_XPROTECT ? 2 : 0;
     if (count > 0 && first->database != CS_FIRST_REPLICATED) { /* a group depends on both */
-        unknown[count++] = (struct cs_change){"SqlServer.Edition", "null"};
+        unknown[count] = (struct cs_change){"SqlServer.Edition", "null"};
+        count += first->sql_edition == NULL;
         unknown[count] = (struct cs_change){"SqlServer.Version", "null"};
         count += first->sql_version == NULL;
     }
@@ -523,11 +524,19 @@ static const struct cs_option options[] = {
      "described)"},
     {"routes", "N", "1, or 2 independent routes between the sites or rooms (default: 1)"},
     {"monitoring", "ACTION", "what follows a hung service: restart, alert or none (default: none)"},
+    CS_HEADING("Domain and support"),
+    {"domain-controllers", "N",
+     "1 to 3 domain controllers with DNS, spread over the places (default: not described, so they "
+     "never fail)"},
+    {"support-hours", "HOURS",
+     "when repairs can begin: 24x7, office (Monday-Friday 08:00-18:00), or other days and hours in "
+     "that form (default: 24x7)"},
     CS_HEADING("SQL Server and XProtect"),
     {"sql", "PLACE",
      "SQL Server: cluster (shared disks), availability-group, outside or none (default: as the "
      "template)"},
     {"sql-version", "YEAR", "SQL Server 2012 to 2025 (default: one for the version of Windows)"},
+    {"sql-edition", "EDITION", "express, standard or enterprise (default: enterprise)"},
     {"recorders", "FILE",
      "the recording servers, as a table (CSV, TSV or XLSX) with the column Recorder, and maybe "
      "Room, Site, Cameras, Area, Role, Hot standby, Primary group and Secondary group; or the "

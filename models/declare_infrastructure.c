@@ -155,6 +155,9 @@ void cs_set_infrastructure(struct cs_world *w)
         set_time(w, w->names.target, CS_T_MIRROR_SWITCH);
         set_time(w, w->names.target, CS_T_MIRROR_RESYNC);
     }
+    if (cs_has_placed_array(w->design)) {
+        set_time(w, w->names.target, CS_T_ARRAY_START);
+    }
     if (all->mirror.has_witness) {
         cs_set_text(w, w->names.target, "WitnessLoss",
                     all->mirror.suspends ? "Suspend" : "Continue",

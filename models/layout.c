@@ -1,4 +1,5 @@
 /* The layout of a run's state: where each array lies in the one block. */
+#include "models/actions/defects.h"
 #include "models/blockers/tracing.h"
 #include "models/infrastructure/domains.h"
 #include "models/infrastructure/monitoring.h"
@@ -79,6 +80,7 @@ size_t cs_world_lay_out(struct cs_world *w, char *block)
     w->certificates = carve(&at, nodes, sizeof *w->certificates);
     w->accounts_expired = carve(&at, (size_t)d->n_accounts, sizeof *w->accounts_expired);
     w->standing = carve(&at, (size_t)w->n_standing, sizeof *w->standing);
+    w->slots = carve(&at, (size_t)cs_copy_slot(w, w->n_copies), sizeof *w->slots);
     w->actions = carve(&at, (size_t)w->scenario->n_actions, sizeof *w->actions);
     w->hazards = carve(&at, (size_t)cs_world_hazards(w), sizeof *w->hazards);
     w->staff = carve(&at, 1, sizeof *w->staff);

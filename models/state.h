@@ -176,6 +176,15 @@ struct cs_reach {
 
 enum { CS_SEVERAL = -2 }; /* beside CS_NONE and a place */
 
+/* One target on one machine (actions/defects.h). The masks are of enum cs_defect. */
+struct cs_slot_run {
+    uint8_t defects;
+    uint8_t temporary;  /* those that end with its next restart … */
+    uint8_t everywhere; /* … and then on all nodes */
+    bool has_process;   /* as last looked at, while it serves nobody */
+    bool has_failed;    /* a defect made its last start fail */
+};
+
 struct cs_globals {
     cs_nodes members;     /* what the cluster reports as its members */
     cs_nodes authority;   /* the members that have quorum and run the roles; 0: nobody does */
@@ -199,6 +208,8 @@ struct cs_globals {
     bool witness_usable;         /* counted as usable when votes were last adjusted */
     bool target_failed;
     struct cs_supply target_supply, witness_supply;
+    bool is_cold[2]; /* by array: it has lost power, and not started since */
+    struct cs_stream array_starts;
     int32_t cuts;                /* links between fault domains that are cut */
     uint32_t controllers_failed; /* mask */
     int8_t lock_owner;           /* share or cloud witness: node that wrote its lock last */
@@ -206,6 +217,7 @@ struct cs_globals {
     struct cs_config witness_config;
     cs_time stepped_at;     /* the last instant at which the clockwork had passed */
     int32_t n_active;       /* failure processes that have struck and are not mended */
+    int32_t n_unserving;    /* slots that serve nobody (actions/defects.h) */
     int32_t under_way;      /* procedures that somebody is at */
     uint64_t refused;       /* actions without effect that were to have one */
     int32_t observing;      /* first action whose condition is being watched for; CS_NONE */
@@ -299,8 +311,10 @@ struct cs_operator_run {
     bool is_on_call;
     bool reacts; /* else only whoever makes a repair does what must follow it */
     cs_task_set posted;
-    cs_task_set tried; /* since the last failure or repair, of those that can fail */
-    cs_time reaction;  /* below 0: it is drawn */
+    cs_task_set tried;   /* since the last failure or repair, of those that can fail */
+    bool must_set_votes; /* it has forced quorum, and not yet changed the votes */
+    cs_nodes reweighted; /* whose NodeWeight it has changed, and not yet restored */
+    cs_time reaction;    /* below 0: it is drawn */
     cs_time done_at[CS_TASKS], worked_at; /* the last time of each, and of any; 0: none */
     struct cs_stream reactions;
 };
@@ -391,10 +405,12 @@ struct cs_world {
     uint64_t *away;  /* recording servers of which no copy runs */
     struct cs_certificate_run *certificates; /* by node */
     bool *accounts_expired;
+    struct cs_slot_run *slots;
     bool *standing; /* which part has which fault (actions/standing.h) */
     struct cs_action_run *actions;
     struct cs_hazard_run *hazards;
     struct cs_operator_run *staff;
+    uint32_t acting;              /* during cs_action_do: the number of that action */
     struct cs_blockers *blockers; /* by service of the tracer */
     /* Only as far as the design describes them: */
     struct cs_engine_run *engines;                     /* by node */

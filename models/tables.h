@@ -91,6 +91,7 @@ enum cs_infrastructure_timer {
     CS_TIMER_SWITCH, /* of an array */
     CS_TIMER_RESYNC,
     CS_TIMER_PAUSE,
+    CS_TIMER_BOOT,
     CS_TIMER_RESTART, /* of a virtual machine */
     CS_TIMER_DATASTORE,
     CS_TIMER_STALL,

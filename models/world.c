@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "models/actions/actions.h"
+#include "models/actions/defects.h"
 #include "models/actions/runbook.h"
 #include "models/casts.h"
 #include "models/cluster/drain.h"
@@ -95,7 +96,7 @@ static void look_at_software(struct cs_world *w)
         cs_because(&w->kernel, cause);
         w->g->news &= (uint16_t)~CS_NEWS_INSTANCE; /* of no matter for anybody else */
     }
-    if (concerns_sql || w->design->sql.n_groups > 0) {
+    if (concerns_sql || w->design->sql.n_groups > 0 || w->g->n_unserving != 0) {
         cs_databases_look_at_access(w);
     }
     if (w->eager || w->g->stale != CS_NONE || (w->g->news & CS_NEWS_OF_SOFTWARE) != 0) {
@@ -134,6 +135,9 @@ void cs_world_step(struct cs_world *w, const struct cs_due_event *event)
         look_at_replicas(w);
         if (w->design->pair.present) {
             cs_pair_look(w);
+        }
+        if (w->g->n_unserving != 0) {
+            cs_defects_look(w);
         }
         look_at_software(w);
     }

@@ -143,13 +143,18 @@ static bool is_news(const struct tally *tally, const struct cs_delays *found,
     const struct cs_outage *outage = tally->outage;
     const struct cs_blocking *it = &delay->blocker;
     if (!outage->lasts && delay->span < (outage->to - outage->from) / LEAST_SHARE &&
-        it->reason != CS_B_RETRY && !cs_blocker_has(it->reason, CS_BLOCKS_EVERY_NODE)) {
+        it->reason != CS_B_RETRY && it->reason != CS_B_COLD_START &&
+        !cs_blocker_has(it->reason, CS_BLOCKS_EVERY_NODE)) {
         return false;
     }
     if (strcmp(delay->kind, cs_blocker_types[CS_B_NO_STANDBY].kind) == 0 &&
         (cs_takeover_of(tally->story, outage) != NULL ||
          cs_is_site_power(tally->story, outage->root))) {
         return false;
+    }
+    if (it->reason == CS_B_FAULT && cs_is_part(it->part, CS_PT_STORAGE) &&
+        cs_is_site_power(tally->story, outage->root)) {
+        return false; /* it is part of that failure */
     }
     for (size_t reason = 0; it->reason == CS_B_FAULT && reason < CS_BLOCKER_TYPES; reason++) {
         const struct cs_delay *other = &tally->by_reason[reason];

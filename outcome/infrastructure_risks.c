@@ -193,6 +193,8 @@ static void add_unmanaged(const struct cs_story *story, struct cs_risks *found)
         if ((records || cs_is_component(story, on->subject, "Failover Recording Server")) &&
             cs_is_in_state(story, on->subject, "Waiting", end) &&
             !cs_is_in_state(story, on->object, "Frozen", end) &&
+            cs_standing_fault(story, on->subject, CS_V_BLOCK_SERVICE, end) == NULL &&
+            cs_standing_fault(story, on->subject, CS_V_HANG_COMPONENT, end) == NULL &&
             (end - managed_since > 5 * CS_MINUTE ||
              cs_cut_between(story, on->object, manager, end) != NULL)) {
             cs_risk_add(found, records ? CS_RISK_UNMANAGED : CS_RISK_STANDBY_UNMANAGED,

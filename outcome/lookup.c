@@ -64,6 +64,13 @@ bool cs_is_repair_of(const struct cs_record *record, const struct cs_record *fau
         !cs_is_verb(record->what, (enum cs_verb_id)cs_repair_verb(verb))) {
         return false;
     }
+    if (cs_is_verb(record->what, CS_V_REPAIR_SERVICE) ||
+        cs_is_verb(record->what, CS_V_REPAIR_CLUSTER_SERVICE)) {
+        /* It may be for one machine, or be the end of one temporary fault, which `to` names. */
+        return strcmp(record->subject, fault->subject) == 0 &&
+               (record->object == NULL || cs_same_text(record->object, fault->object)) &&
+               (record->to == NULL || (fault->to != NULL && cs_same_text(record->to, fault->what)));
+    }
     bool is_reversed = cs_is_part(fault->object, CS_PT_DOMAIN) && /* a link has two ends */
                        cs_same_text(record->subject, fault->object) &&
                        cs_same_text(record->object, fault->subject);

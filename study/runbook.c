@@ -57,7 +57,8 @@ cs_task_set cs_forced_tasks(const struct cs_scenario *scenario)
     }
     cs_simulator_free(simulator);
     cs_arena_free(arena);
-    return tasks & (1U << CS_TASK_FORCE_QUORUM | 1U << CS_TASK_FORCE_FAILOVER);
+    return tasks & (1U << CS_TASK_FORCE_QUORUM | 1U << CS_TASK_FORCE_FAILOVER |
+                    1U << CS_TASK_LOWER_REQUIRED);
 }
 
 /* ---- In a scenario ---- */

@@ -11,6 +11,7 @@
 #include "sim/base/spelling.h"
 #include "study/faults/duration.h"
 #include "study/faults/names.h"
+#include "study/faults/variations.h"
 
 /* ---- Names ---- */
 
@@ -182,6 +183,46 @@ static const struct cs_operation *link_named(struct cs_arena *arena, const struc
     return NULL;
 }
 
+/* A variation of a part, or its repair, with this name; NULL. Sets `title` for a fault. */
+static const struct cs_operation *variation_named(struct cs_arena *arena,
+                                                  const struct cs_part_list *parts,
+                                                  const char *name, const char **title)
+{
+    const struct cs_design *design = parts->design;
+    for (const struct cs_design_part *it = parts->parts; it < parts->parts + parts->count; it++) {
+        const struct cs_variations all = cs_variations_of(arena, design, it, design->n_nodes);
+        for (size_t i = 0; i < 2 * all.count; i++) {
+            const struct cs_fault *fault = &all.list[i / 2];
+            const struct cs_action_spec *action = i % 2 == 0 ? &fault->action : &fault->repair;
+            const char *own = cs_variation_spelling(arena, design, action);
+            if (cs_same_name(own, name)) {
+                struct cs_operation *operation = CS_NEW(arena, struct cs_operation);
+                *operation = (struct cs_operation){own, action, 1};
+                *title = i % 2 == 0 ? cs_arena_printf(arena, "%s: %s", it->name, fault->title)
+                                    : NULL;
+                return operation;
+            }
+        }
+    }
+    return NULL;
+}
+
+/* An operation that --fault takes although the catalogue lacks it; NULL. Sets `title` for a fault.
+ */
+static const struct cs_operation *unlisted_named(struct cs_arena *arena,
+                                                 const struct cs_catalogue *catalogue,
+                                                 const char *name, const char **title)
+{
+    const struct cs_design *design = catalogue->parts->design;
+    const struct cs_domain *domains = design->infrastructure.domains;
+    const struct cs_operation *link = link_named(arena, design, name);
+    if (link != NULL && link->steps->verb == CS_V_CUT_LINK) {
+        *title = cs_cut_link_title(arena, domains[link->steps->domain].name,
+                                   domains[link->steps->to_domain].name);
+    }
+    return link != NULL ? link : variation_named(arena, catalogue->parts, name, title);
+}
+
 /* Whether `name` is `full` without its last words: the network, disk or node. */
 static bool is_short_for(struct cs_arena *arena, const char *name, const char *full)
 {
@@ -246,6 +287,23 @@ static const char *failure_of_part(const struct cs_catalogue *catalogue, const c
     return NULL;
 }
 
+/* The name of a variation that is spelled nearly so; NULL. */
+static const char *nearest_variation(struct cs_arena *arena, const struct cs_part_list *parts,
+                                     const char *name)
+{
+    const struct cs_design *design = parts->design;
+    const char *best = NULL;
+    for (const struct cs_design_part *it = parts->parts; it < parts->parts + parts->count; it++) {
+        const struct cs_variations all = cs_variations_of(arena, design, it, design->n_nodes);
+        for (size_t i = 0; i < all.count; i++) {
+            const char *both[] = {cs_variation_spelling(arena, design, &all.list[i].action), best};
+            const char *nearer = cs_nearest(name, both, best == NULL ? 1 : 2);
+            best = nearer != NULL ? nearer : best;
+        }
+    }
+    return best;
+}
+
 /* The only place that the match's name fits; else SIZE_MAX, and the match says what else fits. */
 static size_t guess_place(struct cs_arena *arena, const struct cs_catalogue *catalogue,
                           struct cs_fault_match *match)
@@ -270,6 +328,7 @@ static size_t guess_place(struct cs_arena *arena, const struct cs_catalogue *cat
     }
     match->several = count == 0 ? NULL : listed;
     const char *nearest = cs_nearest(match->name, names, n_names);
+    nearest = nearest != NULL ? nearest : nearest_variation(arena, catalogue->parts, match->name);
     match->nearest = nearest != NULL ? nearest : failure_of_part(catalogue, match->name);
     return SIZE_MAX;
 }
@@ -282,14 +341,10 @@ struct cs_fault_match cs_fault_find(struct cs_arena *arena, const struct cs_cata
     size_t place = place_of(catalogue, match.name);
     place = place == SIZE_MAX ? place_of(catalogue, name) : place;
     place = place == SIZE_MAX ? place_of_other(arena, catalogue, name) : place;
-    match.operation = place == SIZE_MAX ? link_named(arena, design, name) : NULL;
+    if (place == SIZE_MAX) {
+        match.operation = unlisted_named(arena, catalogue, match.name, &match.title);
+    }
     if (match.operation != NULL) {
-        const struct cs_action_spec *link = match.operation->steps;
-        const struct cs_domain *domains = design->infrastructure.domains;
-        if (link->verb == CS_V_CUT_LINK) {
-            match.title = cs_cut_link_title(arena, domains[link->domain].name,
-                                            domains[link->to_domain].name);
-        }
         return match;
     }
     place = place == SIZE_MAX ? guess_place(arena, catalogue, &match) : place;
@@ -327,9 +382,10 @@ static const struct cs_scenario *add_faults(const void *context, struct cs_arena
     struct cs_injection *list = CS_NEW_ARRAY(arena, struct cs_injection, faults->count + 1);
     for (size_t i = 0; i < faults->count; i++) {
         const char *name = faults->list[i].operation->name;
+        const char *title = NULL;
         size_t place = place_of(catalogue, name);
         const struct cs_operation *operation = place == SIZE_MAX
-                                                   ? link_named(arena, scenario->design, name)
+                                                   ? unlisted_named(arena, catalogue, name, &title)
                                                    : operation_in_run(arena, catalogue, place);
         if (operation == NULL) {
             return NULL;

@@ -95,6 +95,7 @@ endif()
 # --- The other checks of ./run-tests ------------------------------------------------------------------
 set(LIBRARY test scenarios --require-golden --strict)
 check(library     quick RUN "${PROGRAM}" ${LIBRARY})
+check(defects     slow COST 15 RUN ${TESTS}/models/defects.sh "${PROGRAM}")
 check(random      quick COST 6 RUN ${TESTS}/oracle/random.sh "${PROGRAM}" 500)
 check(launcher    quick RUN ${TESTS}/launcher.sh "${PROGRAM}")
 check(affected    quick RUN ${TESTS}/affected_test.sh "${BUILD}")

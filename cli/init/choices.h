@@ -27,6 +27,10 @@ cs_first_take cs_first_take_detailed, cs_first_take_sites, cs_first_take_rooms, 
     cs_first_take_routes, cs_first_take_control_rooms, cs_first_take_cameras,
     cs_first_take_monitoring, cs_first_take_recovery_site, cs_first_take_local_cameras;
 
+/* Those of operations.c. */
+cs_first_take cs_first_take_sql_edition, cs_first_take_domain_controllers,
+    cs_first_take_support_hours;
+
 /* How the design would get shared storage, for the end of a message. */
 const char *cs_first_storage_hint(const struct cs_first *first);
 

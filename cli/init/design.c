@@ -16,6 +16,11 @@ static const char *const sql_versions[CS_WINDOWS] = {
     [CS_WIN_2025] = "2022",
 };
 
+const char *cs_first_sql_version(const struct cs_first *first)
+{
+    return first->sql_version != NULL ? first->sql_version : sql_versions[first->windows];
+}
+
 /* ---- Addresses ---- */
 
 /* The third number of the addresses of a network, and the last ones of machines that always have
@@ -41,7 +46,7 @@ enum {
     MOB1,
     MORE_NODES
 };
-enum { OPS2 = 5 }; /* and the next */
+enum { DC1 = 2, OPS2 = 5 }; /* and the next */
 enum { RECORDERS = 100, FAILOVER_RECORDERS = 200, LAST = 254 };
 
 static const char *address(const struct cs_edit *edit, int subnet, int last)
@@ -114,9 +119,12 @@ struct computer {
     char name[CS_FIRST_NAME + 1], purpose[48];
     int address;
     int place; /* enum cs_first_place */
+    bool is_domain_controller;
 };
 
-enum { COMPUTERS = CS_FIRST_RECORDERS + CS_FIRST_FAILOVER_RECORDERS + 8 };
+enum {
+    COMPUTERS = CS_FIRST_RECORDERS + CS_FIRST_FAILOVER_RECORDERS + CS_FIRST_DOMAIN_CONTROLLERS + 8
+};
 
 /* Each failover recording server is in the other place than the recording server with its number.
  * Returns how many computers it has set. */
@@ -126,13 +134,13 @@ static int list_recorders(const struct cs_first *first, struct computer *list)
     for (int i = 1; i <= first->recorders; i++) {
         struct computer *it = &list[n++];
         *it = (struct computer){"", "Recording server", address_of_recorder(i),
-                                (i - 1) % first->places};
+                                (i - 1) % first->places, false};
         (void)snprintf(it->name, sizeof it->name, "REC%d", i);
     }
     for (int i = 1; i <= cs_first_standbys(first); i++) {
         struct computer *it = &list[n++];
         *it = (struct computer){"", "Failover recording server", FAILOVER_RECORDERS + i,
-                                i % first->places};
+                                i % first->places, false};
         (void)snprintf(it->name, sizeof it->name, "FOREC%d", i);
         if (i <= first->hot_standbys + first->failover_recorders) {
             (void)snprintf(it->purpose, sizeof it->purpose, "Failover recording server for REC%d",
@@ -149,13 +157,14 @@ static int list_workstations(const struct cs_first *first, struct computer *list
     for (int place = CS_FIRST_NOWHERE; place <= CS_FIRST_C; place++) {
         if (place == CS_FIRST_NOWHERE ? first->control_rooms == 0
                                       : cs_first_has_operators(first, place)) {
-            list[n] = (struct computer){"", "Control room", n == 0 ? OPS1 : OPS2 + n - 1, place};
+            list[n] = (struct computer){"", "Control room", n == 0 ? OPS1 : OPS2 + n - 1, place,
+                                        false};
             (void)snprintf(list[n].name, sizeof list[n].name, "OPS%d", n + 1);
             n++;
         }
     }
     CS_ASSERT(n > 0);
-    list[n] = (struct computer){"ADM1", "Administration", ADM1, list[0].place};
+    list[n] = (struct computer){"ADM1", "Administration", ADM1, list[0].place, false};
     return n + 1;
 }
 
@@ -164,21 +173,27 @@ static int list_computers(const struct cs_first *first, struct computer list[COM
 {
     int n = 0;
     if (first->witness == CS_FIRST_FILE_SHARE) {
-        list[n++] = (struct computer){"FILES1", "Witness share", FILES1, first->witness_in};
+        list[n++] = (struct computer){"FILES1", "Witness share", FILES1, first->witness_in, false};
+    }
+    for (int i = 0; i < first->domain_controllers;
+         i++, n++) { /* the first in each subnet is its DNS */
+        list[n] = (struct computer){"", "Domain controller", DC1 + i / first->sites,
+                                    i % first->places, true};
+        (void)snprintf(list[n].name, sizeof list[n].name, "DC%c", '1' + i);
     }
     if (first->roles == CS_FIRST_GENERIC) {
         return n;
     }
-    list[n++] = (struct computer){"BACKUP1", "Database backups", BACKUP1, CS_FIRST_B};
+    list[n++] = (struct computer){"BACKUP1", "Database backups", BACKUP1, CS_FIRST_B, false};
     if (first->roles == CS_FIRST_SQL) {
         return n;
     }
     if (first->database == CS_FIRST_OUTSIDE && !cs_first_is_single(first)) {
-        list[n++] = (struct computer){"SQL1", "SQL Server", SQL1, CS_FIRST_A};
+        list[n++] = (struct computer){"SQL1", "SQL Server", SQL1, CS_FIRST_A, false};
     }
     n += list_recorders(first, list + n);
     if (first->mobile) {
-        list[n++] = (struct computer){"MOB1", "Mobile server", MOB1, CS_FIRST_A};
+        list[n++] = (struct computer){"MOB1", "Mobile server", MOB1, CS_FIRST_A, false};
     }
     return n + list_workstations(first, list + n);
 }
@@ -429,7 +444,10 @@ static void add_computers(const struct cs_first *first, struct cs_edit *edit)
     int n = list_computers(first, computers);
     for (const struct computer *it = computers; it < computers + n; it++) {
         const struct cs_slot slot = slot_in(first, edit, it->name, it->place, it->address);
-        cs_edit_computer(edit, &slot, it->purpose);
+        cJSON *computer = cs_edit_computer(edit, &slot, it->purpose);
+        if (it->is_domain_controller) {
+            cs_edit_set(edit, computer, "'DomainController':true,'DnsServer':true");
+        }
     }
     if (first->pair) {
         cs_edit_set(edit, cs_edit_pair(edit, first->name), "'SecondHeartbeatNetwork':#",
@@ -445,8 +463,7 @@ static void add_sql(const struct cs_first *first, struct cs_edit *edit)
                                             "SurveillanceLogServerV2"};
     static const char backups[] = "\\\\BACKUP1\\SQL";
     const bool has_xprotect = first->roles == CS_FIRST_XPROTECT;
-    const char *version = first->sql_version != NULL ? first->sql_version
-                                                     : sql_versions[first->windows];
+    const char *version = cs_first_sql_version(first);
     cJSON *sql = cs_edit_set(
         edit, edit->root,
         "'SqlServer':{'InstanceName':'MSSQLSERVER','Version':$,'Edition':'Enterprise'}", version);
@@ -466,6 +483,13 @@ static void add_sql(const struct cs_first *first, struct cs_edit *edit)
         cs_edit_add(edit, sql, "Directories", "{'Usage':'Backup Directory','Path':$}", backups);
     } else {
         cs_edit_set(edit, sql, "'Computer':$", has_own_sql(first) ? first->nodes[0] : "SQL1");
+    }
+    if (first->sql_edition != NULL) {
+        cs_edit_set(edit, sql, "'Edition':$", first->sql_edition);
+    }
+    if (has_clustered_sql(first) && first->n_nodes > 2 &&
+        cs_same_text(first->sql_edition, cs_edition_name(CS_EDITION_STANDARD))) {
+        cs_edit_limit_owners(edit);
     }
 }
 
@@ -675,10 +699,16 @@ static void build(const struct cs_first *first, struct cs_edit *edit)
         cs_edit_set(edit, edit->root, "'Monitoring':{'Action':$}",
                     first->monitoring == CS_MONITORING_ALERT ? "Alert" : "Restart");
     }
+    if (first->support_hours != NULL) {
+        cs_edit_add(edit, edit->root, "RepairCrews",
+                    "{'Name':'Support','RepairsAll':true,'Days':$,'Hours':$}", first->support_days,
+                    first->support_hours);
+    }
     cs_edit_order(cs_json_member(edit->root, "SqlServer"), "Directories Databases");
     cs_edit_order(edit->root,
                   "Cluster FaultDomains Hypervisor Nodes Networks Storage Quorum Groups "
-                  "Computers " CS_PAIR_MEMBER " ServiceAccounts SqlServer XProtect Monitoring");
+                  "Computers " CS_PAIR_MEMBER " ServiceAccounts SqlServer XProtect Monitoring "
+                  "RepairCrews");
 }
 
 void cs_first_put_design(const struct cs_first *first, struct cs_text *out)

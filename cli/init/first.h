@@ -13,6 +13,7 @@ enum {
     CS_FIRST_PLACES = 3, /* rooms or racks */
     CS_FIRST_HOSTS = 64,
     CS_FIRST_CONTROLLERS = 2,
+    CS_FIRST_DOMAIN_CONTROLLERS = 3,
     CS_FIRST_RECORDERS = 250, /* with failover recording servers; a design has 256 computers */
     CS_FIRST_FAILOVER_RECORDERS = 100,
     CS_FIRST_UNSAID = -1 /* what the roles need */
@@ -49,6 +50,10 @@ struct cs_first {
     int database;            /* enum cs_first_database */
     bool pair;               /* the two nodes are no cluster, but run Management Server Failover */
     const char *sql_version; /* NULL: one that runs on the version of Windows Server */
+    const char *sql_edition; /* NULL: Enterprise, and nobody has said so */
+    int domain_controllers;  /* 0: not described */
+    /* Of the crew that makes all repairs, as "RepairCrews" has them; NULL: around the clock. */
+    const char *support_days, *support_hours;
     int recorders, failover_recorders;
     bool has_usual_standby; /* the guide's, which a pool replaces */
     bool has_table;         /* that will replace them */
@@ -115,7 +120,7 @@ struct cs_question {
 };
 
 /* The questions, in the order in which they depend on one another; `kind` before them. */
-enum { CS_QUESTIONS = 39 };
+enum { CS_QUESTIONS = 42 };
 extern const struct cs_question cs_question_kind, cs_questions[CS_QUESTIONS];
 
 /* Sets everything to what nobody has asked for. */
@@ -163,6 +168,9 @@ const char *cs_first_taken(struct cs_arena *arena, const struct cs_first *first,
 
 /* Whether there are cluster disks, or the datastore of virtual machines. */
 bool cs_first_has_storage(const struct cs_first *first);
+
+/* The version of SQL Server that the design gets. */
+const char *cs_first_sql_version(const struct cs_first *first);
 
 /* The public network of a site (enum cs_first_place). */
 const char *cs_first_public(const struct cs_first *first, int site);

@@ -244,6 +244,10 @@ static void add_options(const struct cs_world *w, const struct cs_action_spec *a
                (named || action->to != CS_NONE)) {
         add_option(text, named ? "for " : "from ", w->design->nodes[action->node].name);
     }
+    if (cs_is_about_sql_outside(action) && cs_pair_has_sql(w->design) &&
+        cs_verb_has(action->verb, CS_TRAIT_STANDS)) {
+        add_option(text, "for ", w->design->computers[action->computer].name);
+    }
     if (action->diagnostic != CS_NONE && action->state != CS_NONE) {
         cs_text_printf(text, "%s=%s", cs_diagnostic_name(action->diagnostic),
                        cs_diagnosis_name(action->state));
@@ -351,6 +355,7 @@ void cs_action_do(struct cs_world *w, uint32_t i, const struct cs_action_spec *a
     if (cs_is_read(&w->kernel)) {
         add_options(w, action, &options);
     }
+    w->acting = i;
     w->actions[i].done = CS_DONE;
     w->actions[i].at = cs_world_now(w);
     w->actions[i].record = cs_emit(

@@ -1,4 +1,5 @@
 /* models/actions/faults.c: what breaks, and what mends it. */
+#include "models/actions/defects.h"
 #include "models/actions/verbs.h"
 #include "models/cluster/calls.h"
 #include "models/cluster/health.h"
@@ -584,43 +585,8 @@ FAULT(hang_service)
                : cs_refused(no_process, 0);
 }
 
-/* The nodes that a fault of starting is about: the one named, or all. */
-static cs_nodes nodes_of(const struct cs_world *w, const struct cs_action_spec *action)
-{
-    return action->node == CS_NONE ? cs_first_nodes(w->design->n_nodes) : cs_one(action->node);
-}
-
-FAULT(break_service)
-{
-    cs_nodes nodes = nodes_of(w, action);
-    if (!is_of_class(w, action->resource, CS_CLASS_SERVICE)) {
-        return cs_refused(not_a_service, 0);
-    }
-    if ((nodes & ~w->resources[action->resource].start_broken) == 0) {
-        return cs_refused("starting it fails there", 0);
-    }
-    change_resource(w, action)->start_broken |= nodes;
-    return cs_done();
-}
-
-FAULT(stall_service)
-{
-    cs_nodes nodes = nodes_of(w, action);
-    if (!is_of_class(w, action->resource, CS_CLASS_SERVICE)) {
-        return cs_refused(not_a_service, 0);
-    }
-    if ((nodes & ~w->resources[action->resource].start_stalled) == 0) {
-        return cs_refused("starting it never ends there", 0);
-    }
-    change_resource(w, action)->start_stalled |= nodes;
-    return cs_done();
-}
-
 FAULT(stall_stop)
 {
-    if (!is_of_class(w, action->resource, CS_CLASS_SERVICE)) {
-        return cs_refused(not_a_service, 0);
-    }
     if (w->resources[action->resource].stall_stop) {
         return cs_refused("stopping it never ends", 0);
     }
@@ -628,35 +594,79 @@ FAULT(stall_stop)
     return cs_done();
 }
 
-FAULT(repair_service)
+static struct cs_outcome repair_instance(struct cs_world *w, const struct cs_action_spec *action)
 {
-    if (action->computer != CS_NONE) {
+    if (!cs_needs_repair(w, action)) {
         return set_instance(w, action, CS_PROC_WELL);
     }
-    struct cs_resource_run *run = &w->resources[action->resource];
-    cs_nodes instances = cs_broken_instances(w, action->resource);
-    bool is_hung = run->process == CS_PROC_HUNG &&
-                   cs_availability_group_as(w->design, action->resource) == CS_NONE;
-    bool hangs = is_hung || run->hung;
-    if (run->start_broken == 0 && run->start_stalled == 0 && !run->stall_stop && !hangs &&
-        instances == 0) {
-        return cs_refused("nothing keeps it from starting, running or stopping", 0);
-    }
-    (void)change_resource(w, action);
-    cs_repair_instances(w, instances);
-    run->start_broken = run->start_stalled = 0;
-    run->stall_stop = run->hung = run->unkillable = false;
-    if (is_hung) {
-        run->process = CS_PROC_WELL;
-        cs_resource_noticed(w, action->resource);
-        cs_work_update(w, action->resource, "resumed");
-    }
-    cs_call_go_on(w, action->resource);
-    if (hangs) {
-        cs_unpost(&w->kernel, CS_CAST_RESOURCE, (uint32_t)action->resource, CS_RES_ON_DEADLOCK);
-        cs_health_arm(w, action->resource);
+    const int instance = cs_instance_on(w, action->computer);
+    const bool is_paired = cs_pair_has_sql(w->design);
+    (void)cs_emit(&w->kernel, (struct cs_record){
+                                  .kind = CS_KIND_REPAIR,
+                                  .subject = w->names.instance,
+                                  .object = is_paired ? w->names.computer[action->computer] : NULL,
+                                  .what = cs_verbs[action->verb].name});
+    cs_defects_repair(w, action);
+    if (!is_paired && cs_standalone_process(w, instance) != CS_PROC_NONE) {
+        cs_standalone_set(w, instance, CS_PROC_WELL);
     }
     return cs_done();
+}
+
+/* Whether the resource has a fault that a repair on this node leaves. */
+static bool has_faults_elsewhere(const struct cs_world *w, int resource, int node)
+{
+    const struct cs_resource_run *run = &w->resources[resource];
+    bool has = run->stall_stop ||
+               (run->place != node && (run->hung || run->process == CS_PROC_HUNG));
+    for (int n = 0; n < w->design->n_nodes; n++) {
+        has = has || (n != node && cs_resource_has(w, resource, n, ~(unsigned)CS_DEFECT_LOGIN));
+    }
+    return has;
+}
+
+static struct cs_outcome repair_resource(struct cs_world *w, const struct cs_action_spec *action)
+{
+    const int r = action->resource;
+    struct cs_resource_run *run = &w->resources[r];
+    const bool is_all = action->node == CS_NONE, is_there = is_all || run->place == action->node;
+    const cs_nodes instances = cs_broken_instances(w, r) &
+                               (is_all ? ~(cs_nodes)0 : cs_one(action->node));
+    const bool is_hung = is_there && run->process == CS_PROC_HUNG &&
+                         cs_availability_group_as(w->design, r) == CS_NONE;
+    const bool hangs = is_hung || (is_there && run->hung);
+    if (!cs_needs_repair(w, action) && !(is_all && run->stall_stop) && !hangs && instances == 0) {
+        return cs_refused("nothing keeps it from starting, running or stopping", 0);
+    }
+    /* The record names no node if no fault is left on any. */
+    const bool is_partial = !is_all && has_faults_elsewhere(w, r, action->node);
+    run->broken_by = cs_tell_fault(w, action, w->names.resource[r],
+                                   is_partial ? action->node : CS_NONE);
+    cs_repair_instances(w, instances);
+    cs_defects_repair(w, action);
+    run->stall_stop &= !is_all;
+    run->hung &= !is_there;
+    run->unkillable &= !is_there;
+    if (is_hung) {
+        run->process = CS_PROC_WELL;
+        cs_resource_noticed(w, r);
+        cs_work_update(w, r, "resumed");
+    }
+    if (is_there && !(run->stall_stop && run->state == CS_RES_OFFLINE_PENDING)) {
+        cs_call_go_on(w, r);
+    }
+    if (hangs) {
+        cs_unpost(&w->kernel, CS_CAST_RESOURCE, (uint32_t)r, CS_RES_ON_DEADLOCK);
+        cs_health_arm(w, r);
+    }
+    return cs_done();
+}
+
+FAULT(repair_service)
+{
+    return action->component != CS_NONE  ? cs_defects_repair_act(w, action, record)
+           : action->computer != CS_NONE ? repair_instance(w, action)
+                                         : repair_resource(w, action);
 }
 
 FAULT(hang_monitor)
@@ -773,8 +783,11 @@ cs_verb_act *const cs_fault_acts[CS_VERBS] = {
     [CS_V_REPAIR_WITNESS] = repair_witness,
     [CS_V_KILL_SERVICE] = kill_service,
     [CS_V_HANG_SERVICE] = hang_service,
-    [CS_V_BREAK_SERVICE] = break_service,
-    [CS_V_STALL_SERVICE] = stall_service,
+    [CS_V_BREAK_SERVICE] = cs_defect_act,
+    [CS_V_STALL_SERVICE] = cs_defect_act,
+    [CS_V_BLOCK_SERVICE] = cs_defect_act,
+    [CS_V_BREAK_CLUSTER_SERVICE] = cs_defect_act,
+    [CS_V_REPAIR_CLUSTER_SERVICE] = cs_defects_repair_act,
     [CS_V_STALL_STOP] = stall_stop,
     [CS_V_REPAIR_SERVICE] = repair_service,
     [CS_V_HANG_MONITOR] = hang_monitor,

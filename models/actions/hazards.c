@@ -423,8 +423,21 @@ bool cs_is_workstation(const struct cs_design *d, int computer)
     return people && cs_pair_node_on(d, computer) == CS_NONE;
 }
 
-/* All machines that are in no site, at once. The storage is not a machine, and has a failure of its
- * own. */
+static bool is_in_no_site(const struct cs_design *d, int domain)
+{
+    return cs_domain_around(d, domain, CS_DOMAIN_SITE) == CS_NONE;
+}
+
+static bool has_storage_in_no_site(const struct cs_design *d)
+{
+    const struct cs_mirror *mirror = &d->infrastructure.mirror;
+    return d->storage != NULL && (mirror->present ? is_in_no_site(d, mirror->arrays[0].domain) &&
+                                                        is_in_no_site(d, mirror->arrays[1].domain)
+                                                  : is_in_no_site(d, cs_storage_domain(d)));
+}
+
+/* All machines that are in no site, at once. Such storage loses power with them, and is back after
+ * its mean StartTime (F56). */
 static void add_rest_of_site(struct cs_hazard_maker *m, int kind)
 {
     const struct cs_design *d = m->design;
@@ -433,14 +446,31 @@ static void add_rest_of_site(struct cs_hazard_maker *m, int kind)
     for (int i = d->lacks_cluster ? d->n_nodes : 0; i < d->n_nodes + d->n_computers; i++) {
         bool is_node = i < d->n_nodes;
         if ((is_node || !cs_is_workstation(d, i - d->n_nodes)) &&
-            cs_domain_around(d, cs_machine_domain(d, i), CS_DOMAIN_SITE) == CS_NONE) {
+            is_in_no_site(d, cs_machine_domain(d, i))) {
             machines[n] = cs_no_action();
             machines[n].node = is_node ? i : CS_NONE;
             machines[n++].computer = is_node ? CS_NONE : i - d->n_nodes;
         }
     }
-    if (n > 0) {
-        add_all(m, kind, NULL, machines, n);
+    if (n == 0 || begin(m, kind, NULL, 2 * n + 2) == NULL) {
+        return;
+    }
+    /* If no node is among them, nothing says that the storage shares their power. */
+    const bool with_storage = has_storage_in_no_site(d) && machines[0].node != CS_NONE;
+    const struct cs_duration start = cs_array_start_time(d);
+    struct cs_action_spec storage = cs_no_action();
+    storage.flags = CS_O_POWER_LOSS;
+    for (int i = 0; i < n; i++) {
+        add_step(m, false, CS_V_POWER_LOSS, machines[i], 0);
+    }
+    if (with_storage) {
+        add_step(m, false, CS_V_FAIL_STORAGE, storage, 0);
+    }
+    for (int i = 0; i < n; i++) {
+        add_step(m, true, CS_V_POWER_ON, machines[i], 0);
+    }
+    if (with_storage) {
+        add_step(m, true, CS_V_REPAIR_STORAGE, cs_no_action(), cs_dist_mean(&start.dist));
     }
 }
 

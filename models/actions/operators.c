@@ -673,7 +673,7 @@ static struct cs_outcome set_owners(struct cs_world *w, const struct cs_action_s
     cs_nodes_text(w, action->owners, names, sizeof names);
     run->possible = action->owners;
     cs_tell_set(w, w->names.resource[action->resource], "PossibleOwners", names,
-                w->names.action[action - w->scenario->actions]);
+                w->names.action[w->acting]);
     cs_groups_place_waiting(w);
     return cs_done();
 }
@@ -710,14 +710,13 @@ OPERATOR(set_property)
         cs_disks_retime(w);
     }
     *value = action->value;
-    (void)cs_emit(&w->kernel,
-                  (struct cs_record){.kind = CS_KIND_SET,
-                                     .subject = subject,
-                                     .from = w->names.action[action - w->scenario->actions],
-                                     .what = cs_props[action->property].name,
-                                     .rule = cs_provenance_name(CS_PROV_GIVEN),
-                                     .value = action->value,
-                                     .has_value = true});
+    (void)cs_emit(&w->kernel, (struct cs_record){.kind = CS_KIND_SET,
+                                                 .subject = subject,
+                                                 .from = w->names.action[w->acting],
+                                                 .what = cs_props[action->property].name,
+                                                 .rule = cs_provenance_name(CS_PROV_GIVEN),
+                                                 .value = action->value,
+                                                 .has_value = true});
     if (beats) {
         cs_route_retimed(w);
     }

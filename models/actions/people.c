@@ -1,5 +1,6 @@
 /* models/actions/people.c: what people do beside the cluster's own cmdlets: services, the Server
  * Configurator, installing, certificates. */
+#include "models/actions/defects.h"
 #include "models/actions/procedures.h"
 #include "models/actions/verbs.h"
 #include "models/cluster/group.h"
@@ -13,10 +14,9 @@
 #include "models/xprotect/computer.h"
 #include "models/xprotect/identity.h"
 
-#define PERSON(name)                                                                       \
-    static struct cs_outcome name(struct cs_world *w,                                      \
-                                  const struct cs_action_spec *action                      \
-                                  __attribute__((unused)),                                 \
+#define PERSON(name)                                                                               \
+    static struct cs_outcome name(struct cs_world *w,                                              \
+                                  const struct cs_action_spec *action __attribute__((unused)),     \
                                   uint64_t record __attribute__((unused)))
 
 /* ---- Telling ---- */
@@ -38,8 +38,9 @@ void cs_tell_set(struct cs_world *w, const char *subject, const char *what, cons
 
 bool cs_names_copy(const struct cs_world *w, const struct cs_action_spec *action)
 {
+    bool can_mean_all = (cs_verbs[action->verb].may & CS_A_COMPONENT) != 0;
     return action->node != CS_NONE || action->computer != CS_NONE ||
-           cs_pair_runs(w->design, action->component);
+           (!can_mean_all && cs_pair_runs(w->design, action->component));
 }
 
 int cs_machine_of(const struct cs_world *w, const struct cs_action_spec *action)
@@ -53,9 +54,8 @@ int cs_machine_of(const struct cs_world *w, const struct cs_action_spec *action)
     if (action->computer != CS_NONE) {
         return w->design->n_nodes + action->computer;
     }
-    return action->component != CS_NONE
-               ? cs_copy_machine(w, w->first_copy[action->component])
-               : CS_NONE;
+    return action->component != CS_NONE ? cs_copy_machine(w, w->first_copy[action->component])
+                                        : CS_NONE;
 }
 
 /* The copy that is meant: on the machine that is named, the only one, or the only one that is up
@@ -90,8 +90,7 @@ PERSON(stop_service)
     if (copy == CS_NONE) {
         return cs_refused(several_copies, 0);
     }
-    return cs_copy_stop(w, copy, "stopped") ? cs_done()
-                                            : cs_refused("the service does not run", 0);
+    return cs_copy_stop(w, copy, "stopped") ? cs_done() : cs_refused("the service does not run", 0);
 }
 
 PERSON(start_service)
@@ -102,6 +101,11 @@ PERSON(start_service)
     }
     if (w->copies[copy].is_mirrored && cs_copy_is_up(w, copy)) {
         return cs_needless("the pair has already started the service");
+    }
+    const bool is_repaired = w->copy_runs[copy].is_started_by_repair;
+    w->copy_runs[copy].is_started_by_repair = false;
+    if (is_repaired && cs_copy_is_up(w, copy)) {
+        return cs_needless("its repair has already started the service");
     }
     return cs_copy_start(w, copy)
                ? cs_done()
@@ -125,11 +129,6 @@ PERSON(kill_component)
 PERSON(hang_component)
 {
     int copy = copy_of(w, action, true);
-    if (!cs_component_can_hang(w->design, action->component)) {
-        return cs_refused("it is no Management Server, Event Server, Log Server or Data Collector "
-                          "outside the cluster",
-                          0);
-    }
     if (copy == CS_NONE) {
         return cs_refused(several_copies, 0);
     }
@@ -137,11 +136,12 @@ PERSON(hang_component)
     if (!cs_copy_runs(w, copy) || !cs_machine_runs(w, machine)) {
         return cs_refused("the service does not run", 0);
     }
-    if (w->copy_runs[copy].hung) {
+    if (cs_has_defect(w, cs_copy_slot(w, copy), CS_DEFECT_HANG)) {
         return cs_refused("the service hangs", 0);
     }
     (void)cs_tell_fault(w, action, w->names.copy[copy], CS_NONE);
-    cs_copy_hang(w, copy);
+    cs_defect_set(w, cs_copy_slot(w, copy), CS_DEFECT_HANG, true);
+    cs_copy_changed(w, copy);
     cs_monitoring_watch(w, cs_monitored_copy(w, copy));
     return cs_done();
 }
@@ -149,14 +149,14 @@ PERSON(hang_component)
 PERSON(repair_component)
 {
     int copy = copy_of(w, action, true);
-    if (copy == CS_NONE) {
-        return cs_refused(several_copies, 0);
-    }
-    if (!w->copy_runs[copy].hung) {
-        return cs_refused("the service does not hang", 0);
+    if (copy == CS_NONE || !cs_has_defect(w, cs_copy_slot(w, copy), CS_DEFECT_HANG)) {
+        return cs_defects_repair_act(w, action, record).why == NULL ? cs_done()
+               : copy == CS_NONE                                    ? cs_refused(several_copies, 0)
+                                 : cs_refused("the service does not hang", 0);
     }
     (void)cs_tell_fault(w, action, w->names.copy[copy], CS_NONE);
-    w->copy_runs[copy].hung = false; /* at once: monitoring may look in this instant */
+    /* At once, because monitoring may look in this instant. */
+    cs_defect_set(w, cs_copy_slot(w, copy), CS_DEFECT_HANG, false);
     cs_copy_restart(w, copy);
     return cs_done();
 }
@@ -218,7 +218,7 @@ PERSON(set_registered_service)
     }
     w->g->registered[action->service] = cs_endpoint_of(&action->address);
     cs_tell_set(w, w->names.registered[action->service], "Url", action->address.text,
-             cs_verbs[CS_V_SET_REGISTERED_SERVICE].name);
+                cs_verbs[CS_V_SET_REGISTERED_SERVICE].name);
     return cs_done();
 }
 
@@ -341,9 +341,9 @@ PERSON(add_generic_service_role)
     int g = action->group;
     struct cs_group_run *group = &w->groups[g];
     int name = name_of_role(w, g);
-    const char *point = action->address.text != NULL
-                            ? action->address.text
-                            : name == CS_NONE ? "" : w->design->resources[name].dns_name;
+    const char *point = action->address.text != NULL ? action->address.text
+                        : name == CS_NONE            ? ""
+                                                     : w->design->resources[name].dns_name;
     if (!group->absent) {
         return cs_refused("the role exists", 0);
     }

@@ -73,6 +73,46 @@ static int node_to_force(const struct cs_world *w)
     return CS_NONE;
 }
 
+/* ---- Votes after forced quorum (A70) ---- */
+
+static int64_t weight_of(const struct cs_world *w, int node)
+{
+    return w->node_props[node * CS_PROPS + CS_P_NODE_WEIGHT];
+}
+
+static bool are_all_back(const struct cs_world *w)
+{
+    bool are = true;
+    for (int n = 0; n < w->design->n_nodes; n++) {
+        are = are && (cs_has(w->g->authority, n) || w->nodes[n].evicted);
+    }
+    return are;
+}
+
+/* Only the nodes that are left shall vote. One that returns gets its vote back at once, and the
+ * others keep theirs until all have returned. */
+static bool needs_vote(const struct cs_world *w, enum cs_task_id task, int node,
+                       struct cs_action_spec *action)
+{
+    const int64_t designed = w->design->nodes[node].props[CS_P_NODE_WEIGHT].value;
+    const bool is_member = cs_has(w->g->authority, node);
+    action->node = node;
+    action->property = CS_P_NODE_WEIGHT;
+    action->value = task == CS_TASK_SET_VOTES ? is_member : designed;
+    if (w->g->authority == 0 || designed == CS_ABSENT || w->nodes[node].evicted ||
+        weight_of(w, node) == action->value) {
+        return false;
+    }
+    return task == CS_TASK_SET_VOTES ? w->staff->must_set_votes && !are_all_back(w)
+                                     : cs_has(w->staff->reweighted, node) && is_member &&
+                                           (designed != 0 || are_all_back(w));
+}
+
+static bool is_of_votes(enum cs_task_id task)
+{
+    return task == CS_TASK_SET_VOTES || task == CS_TASK_RESTORE_VOTES;
+}
+
 /* ---- Conditions ---- */
 
 static bool is_left_failed(const struct cs_world *w, int role)
@@ -93,13 +133,15 @@ static bool has_pending_database(const struct cs_world *w)
 
 static bool is_of_replicas(enum cs_task_id task)
 {
-    return cs_verb_has(cs_tasks[task].verb, CS_TRAIT_REPLICAS);
+    return cs_verb_has(cs_tasks[task].verb, CS_TRAIT_REPLICAS) || task == CS_TASK_LOWER_REQUIRED ||
+           task == CS_TASK_RAISE_REQUIRED;
 }
 
 static int count_places(const struct cs_design *design, enum cs_task_id task)
 {
     return is_of_replicas(task)         ? design->sql.n_groups * CS_REPLICAS_MAX
            : task == CS_TASK_START_ROLE ? design->n_groups
+           : is_of_votes(task)          ? 2 * design->n_nodes
                                         : 1;
 }
 
@@ -109,6 +151,11 @@ static bool applies(const struct cs_world *w, enum cs_task_id task, int place,
 {
     if (is_of_replicas(task)) {
         return cs_replica_needs(w, task, place / CS_REPLICAS_MAX, place % CS_REPLICAS_MAX, action);
+    }
+    if (is_of_votes(task)) { /* votes are given before any is taken, or quorum might be lost */
+        const int nodes = w->design->n_nodes;
+        return needs_vote(w, task, place % nodes, action) &&
+               (action->value != 0) == (place < nodes);
     }
     if (task == CS_TASK_FORCE_QUORUM) {
         action->flags = CS_O_FORCE_QUORUM;
@@ -231,7 +278,13 @@ void cs_tasks_look(struct cs_world *w)
     if (w->g->authority == 0 || is_posted(w, CS_TASK_FORCE_QUORUM)) {
         look_at(w, CS_TASK_FORCE_QUORUM);
     }
-    if (is_posted(w, CS_TASK_FORCE_FAILOVER) || !cs_groups_are_settled(w)) {
+    if (w->staff->must_set_votes || w->staff->reweighted != 0) {
+        w->staff->must_set_votes = w->staff->must_set_votes && !are_all_back(w);
+        look_at(w, CS_TASK_SET_VOTES);
+        look_at(w, CS_TASK_RESTORE_VOTES);
+    }
+    if (is_posted(w, CS_TASK_FORCE_FAILOVER) || is_posted(w, CS_TASK_LOWER_REQUIRED) ||
+        !cs_groups_are_settled(w)) {
         for (enum cs_task_id task = 0; task < CS_TASKS; task++) {
             if (is_of_replicas(task)) {
                 look_at(w, task);
@@ -300,6 +353,12 @@ void cs_task_perform(struct cs_world *w, enum cs_task_id task)
     for (int place = 0; cs_task_find(w, task, &place, &action);) {
         cs_because(&w->kernel, cause);
         cs_action_do(w, number_of(w, task), &action);
+        if (is_of_votes(task)) {
+            const bool is_designed = weight_of(w, action.node) ==
+                                     w->design->nodes[action.node].props[CS_P_NODE_WEIGHT].value;
+            w->staff->reweighted &= ~cs_one(action.node);
+            w->staff->reweighted |= is_designed ? 0 : cs_one(action.node);
+        }
         /* No service waits for the cluster's own role. */
         has_acted |= action.group == CS_NONE || !w->design->groups[action.group].is_core;
     }
@@ -307,8 +366,14 @@ void cs_task_perform(struct cs_world *w, enum cs_task_id task)
     if (!has_acted) {
         return;
     }
-    w->staff->worked_at = w->staff->done_at[task] = cs_world_now(w);
+    w->staff->worked_at = cs_world_now(w);
+    if (!is_of_votes(task) && task != CS_TASK_RAISE_REQUIRED) { /* no outage depends on these */
+        w->staff->done_at[task] = cs_world_now(w);
+    }
     note_try(w, task);
+    if (task == CS_TASK_FORCE_QUORUM || task == CS_TASK_SET_VOTES) {
+        w->staff->must_set_votes = task == CS_TASK_FORCE_QUORUM;
+    }
     if ((task == CS_TASK_SWITCH_MIRROR || task == CS_TASK_FORCE_QUORUM) &&
         !is_posted(w, CS_TASK_START_ROLE)) {
         cs_because(&w->kernel, cause);

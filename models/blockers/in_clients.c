@@ -50,6 +50,9 @@ static void recorder_blocks(struct cs_walk *walk, int recorder)
     if (standby != CS_NONE) {
         (void)cameras_block(walk, standby, recorder);
     }
+    if (standby != CS_NONE && cs_copy_is_stuck(w, standby)) {
+        (void)cs_process_blocks(walk, w->copies[standby].component, w->copies[standby].machine);
+    }
 }
 
 /* The faults of the recorder's standbys that replace nobody. */
@@ -123,6 +126,8 @@ static void recording(struct cs_walk *walk, int recorder)
     } else if (run->away && !lacks_cameras) {
         standbys_block(walk, recorder);
         (void)cs_explain(walk, mark, has_standby ? CS_B_NO_STANDBY : CS_B_NONE_PLANNED, name, NULL);
+    } else if (has_standby && cs_copy_is_stuck(w, w->first_copy[recorder])) {
+        (void)cs_block(walk, CS_B_STILL_ANSWERS, name, NULL);
     }
 }
 
@@ -130,7 +135,7 @@ static void recording(struct cs_walk *walk, int recorder)
 static bool session_blocks(struct cs_walk *walk, int component)
 {
     const int copy = walk->w->first_copy[component];
-    return walk->w->copy_runs[copy].state != CS_COPY_WAITING &&
+    return (walk->w->copy_runs[copy].state != CS_COPY_WAITING || cs_copy_is_stuck(walk->w, copy)) &&
            cs_component_blocks(walk, component, walk->w->copies[copy].machine);
 }
 
@@ -165,7 +170,7 @@ static int enter(struct cs_walk *walk, int component)
 {
     const struct cs_world *w = walk->w;
     const int copy = w->first_copy[component];
-    if (!cs_machine_is_plugged_in(w, w->copies[copy].machine)) {
+    if (!cs_machine_is_plugged_in(w, w->copies[copy].machine) || cs_copy_is_stuck(w, copy)) {
         (void)cs_process_blocks(walk, component, w->copies[copy].machine);
     }
     return cs_manager_blocks(walk, copy, true);

@@ -1,4 +1,5 @@
 /* Blockers in resources and roles: what is wrong on the owner, and why no other node helps. */
+#include "models/actions/defects.h"
 #include "models/blockers/walk.h"
 #include "models/cluster/group.h"
 #include "models/cluster/names.h"
@@ -76,10 +77,8 @@ static void start_blocks(struct cs_walk *walk, int r, int node)
     if (node == CS_NONE) {
         return;
     }
-    (void)cs_blame(walk, cs_has(run->start_broken, node), name,
-                   CS_ON_BOTH(CS_M_RESOURCE, r, CS_M_NODE, node, CS_V_BREAK_SERVICE));
-    (void)cs_blame(walk, cs_has(run->start_stalled, node), name,
-                   CS_ON_BOTH(CS_M_RESOURCE, r, CS_M_NODE, node, CS_V_STALL_SERVICE));
+    (void)cs_defect_blocks(walk, cs_resource_slot(w, r, node), CS_DEFECT_START, name);
+    (void)cs_defect_blocks(walk, cs_resource_slot(w, r, node), CS_DEFECT_STALL, name);
     if (class_of(w, r) == CS_CLASS_NAME && !cs_name_accepted(w, r, node)) {
         (void)cs_blame(walk, w->net_names[r].object_deleted, name,
                        CS_ON(CS_M_RESOURCE, r, CS_V_DELETE_COMPUTER_OBJECT));
@@ -170,6 +169,9 @@ static void own_state_blocks(struct cs_walk *walk, int r, int owner)
             process_blocks(walk, r);
         }
         monitoring_blocks(walk, mark, r);
+        if (!run->works && run->place == owner) {
+            (void)cs_unserving_blocks(walk, cs_resource_slot(w, r, owner), name);
+        }
     } else if (is_left_failed(w, r) && owner != CS_NONE) {
         if (disk != CS_NONE && w->disks[disk].corrupt) {
             (void)cs_explain(walk, mark, CS_B_DISK, w->names.disk[disk], NULL);

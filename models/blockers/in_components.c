@@ -1,4 +1,5 @@
 /* Blockers in the components of XProtect: their processes, and what they need. */
+#include "models/actions/defects.h"
 #include "models/actions/standing.h"
 #include "models/blockers/walk.h"
 #include "models/cluster/names.h"
@@ -144,24 +145,25 @@ static void own_process_blocks(struct cs_walk *walk, int copy)
     const struct cs_world *w = walk->w;
     const struct cs_copy *it = &w->copies[copy];
     const struct cs_copy_run *run = &w->copy_runs[copy];
-    const int mark = walk->count, iis = cs_component_of_type(w, CS_C_IIS);
+    const int mark = walk->count, slot = cs_copy_slot(w, copy), host = cs_copy_host(w, copy);
     if (cs_blame(
-            walk, run->hung, w->names.copy[copy],
+            walk, cs_has_defect(w, slot, CS_DEFECT_HANG), w->names.copy[copy],
             CS_ON_BOTH(CS_M_COMPONENT, it->component, CS_M_NODE, it->node, CS_V_HANG_COMPONENT)) &&
         w->design->infrastructure.monitoring == CS_MONITORING_NONE) {
         (void)cs_explain(walk, mark, it->is_mirrored ? CS_B_PAIR_HANG : CS_B_HANG_OUTSIDE,
                          w->names.copy[copy], NULL);
     }
+    if (host != CS_NONE && (!cs_copy_runs(w, copy) || cs_copy_is_stuck(w, host))) {
+        (void)cs_process_blocks(walk, w->copies[host].component, it->machine);
+    }
     if (cs_copy_runs(w, copy)) {
+        (void)cs_unserving_blocks(walk, slot, w->names.component[it->component]);
         return;
     }
     if (run->stopped && run->held_by == 0) {
         stop_blocks(walk, copy);
     }
-    if ((it->needs & CS_NEEDS_IIS) != 0 && iis != CS_NONE &&
-        cs_copy_on(w, iis, it->machine) != CS_NONE) {
-        (void)cs_process_blocks(walk, iis, it->machine);
-    }
+    (void)cs_defect_blocks(walk, slot, CS_DEFECT_START | CS_DEFECT_STALL, w->names.copy[copy]);
     if (it->type == CS_C_IDENTITY_PROVIDER && it->node != CS_NONE &&
         !cs_identity_can_start(w, it->node)) {
         (void)cs_certificate_blocks(walk, it->node);

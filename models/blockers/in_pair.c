@@ -1,4 +1,5 @@
 /* Blockers in Management Server Failover: why no node runs the services. */
+#include "models/actions/defects.h"
 #include "models/blockers/walk.h"
 #include "models/infrastructure/domains.h"
 #include "models/pair/node.h"
@@ -65,10 +66,16 @@ static bool start_blocks(struct cs_walk *walk, int n)
 {
     const struct cs_world *w = walk->w;
     const int mark = walk->count;
-    bool are_both = w->pair->nodes[cs_partner(n)].is_broken;
-    return cs_blame(walk, w->pair->nodes[n].is_broken, w->names.pair_node[n],
-                    CS_ON_BOTH(0, CS_NONE, CS_M_COMPUTER, w->design->pair.computers[n],
-                               CS_V_BREAK_PAIR_START)) &&
+    const int slot = cs_pair_broken_slot(w, n);
+    bool are_both = w->pair->nodes[cs_partner(n)].is_broken ||
+                    cs_pair_broken_slot(w, cs_partner(n)) != CS_NONE;
+    (void)cs_blame(
+        walk, w->pair->nodes[n].is_broken, w->names.pair_node[n],
+        CS_ON_BOTH(0, CS_NONE, CS_M_COMPUTER, w->design->pair.computers[n], CS_V_BREAK_PAIR_START));
+    if (slot != CS_NONE) {
+        (void)cs_defect_blocks(walk, slot, CS_DEFECT_START, w->names.pair_node[n]);
+    }
+    return walk->count > mark &&
            cs_explain(walk, mark, are_both ? CS_B_PAIR_START_BOTH : CS_B_PAIR_START,
                       are_both ? w->names.pair : w->names.pair_node[n], NULL);
 }

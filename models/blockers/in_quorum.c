@@ -1,4 +1,5 @@
 /* Blockers in the membership of nodes and in the quorum. */
+#include "models/actions/defects.h"
 #include "models/blockers/walk.h"
 #include "models/cluster/network.h"
 #include "models/cluster/route.h"
@@ -32,7 +33,10 @@ bool cs_node_blocks(struct cs_walk *walk, int node)
                                                                 : others);
     (void)cs_blame(walk, run->service == CS_SVC_HUNG, w->names.service[node],
                    CS_ON(CS_M_NODE, node, CS_V_HANG_CLUSTER_SERVICE));
-    (void)cs_blame(walk, run->service == CS_SVC_STOPPED && !run->quarantined,
+    const int slot = cs_cluster_service_slot(w, node);
+    const bool has_failed = !cs_is_member(w, node) && w->slots[slot].has_failed &&
+                            cs_defect_blocks(walk, slot, CS_DEFECT_START, w->names.service[node]);
+    (void)cs_blame(walk, run->service == CS_SVC_STOPPED && !run->quarantined && !has_failed,
                    w->names.service[node],
                    CS_ON(CS_M_NODE, node, CS_V_STOP_CLUSTER_NODE, CS_V_STOP_CLUSTER_SERVICE));
     if (other != CS_NONE) {

@@ -1,4 +1,5 @@
 /* Blockers in the instances of SQL Server, in availability groups and in databases. */
+#include "models/actions/defects.h"
 #include "models/blockers/walk.h"
 #include "models/cluster/network.h"
 #include "models/pair/pair.h"
@@ -33,7 +34,7 @@ static bool copy_blocks(struct cs_walk *walk, uint32_t d, int replica, int node)
     const char *name = walk->w->names.replica_database[d * CS_REPLICAS_MAX + (uint32_t)replica];
     (void)cs_blame(walk, copy->is_suspended || copy->is_removed, name,
                    CS_ON_BOTH(CS_M_NODE, node, CS_M_DATABASE, (int)d, CS_V_SUSPEND_DATABASE,
-                              CS_V_REMOVE_DATABASE));
+                              CS_V_REMOVE_DATABASE, CS_V_REMOVE_REPLICA));
     return cs_blame(walk, copy->lacks_disk, name,
                     CS_ON_BOTH(CS_M_NODE, node, CS_M_DATABASE, (int)d, CS_V_FAIL_REPLICA_DISK));
 }
@@ -77,7 +78,7 @@ void cs_replicas_block(struct cs_walk *walk, int group)
             if (cs_has(cs_automatic_nodes(w, group), node)) {
                 (void)cs_node_blocks(walk, node);
             }
-        } else if (cs_has(w->resources[it->resource].start_broken, node)) {
+        } else if (cs_resource_has(w, it->resource, node, CS_DEFECT_START)) {
             continue; /* whatever the replica's state, the resource would not start there */
         } else if (engine_blocks(walk, node, it->resource)) {
             (void)cs_explain(walk, mark, CS_B_INSTANCE_DOWN, w->names.engine[node], NULL);
@@ -163,9 +164,14 @@ static void unclustered_blocks(struct cs_walk *walk, int instance, int from)
                            : cs_server_blocks(walk, w->design->n_nodes + computer, from));
         return;
     }
-    (void)cs_blame(walk, true, w->names.instance,
-                   CS_ON(CS_M_COMPUTER, is_mirrored ? CS_NONE : computer, CS_V_KILL_SERVICE,
-                         CS_V_HANG_SERVICE));
+    const struct cs_suspects suspects = CS_ON(CS_M_COMPUTER, is_mirrored ? CS_NONE : computer,
+                                              CS_V_KILL_SERVICE, CS_V_HANG_SERVICE);
+    const int slot = cs_instance_slot(w, computer);
+    const bool has_failed = !is_mirrored && process == CS_PROC_KILLED &&
+                            w->slots[slot].has_failed &&
+                            cs_defect_blocks(walk, slot, CS_DEFECT_START, w->names.instance);
+    (void)cs_blame(walk, !has_failed || cs_standing_action(w, suspects) != CS_NONE,
+                   w->names.instance, suspects);
     if (process == CS_PROC_HUNG && w->design->infrastructure.monitoring == CS_MONITORING_NONE) {
         (void)cs_explain(walk, mark, is_mirrored ? CS_B_PAIR_HANG : CS_B_HANG_OUTSIDE,
                          w->names.instance, NULL);
@@ -266,10 +272,17 @@ static void access_blocks(struct cs_walk *walk, int d, int machine, int from)
     const struct cs_world *w = walk->w;
     const struct cs_instance *instance = &w->instances[w->instance_of[d]];
     const int group = w->design->sql.databases[d].group, mark = walk->count;
-    if (machine != CS_NONE && w->design->sql.n_groups > 0 &&
-        cs_blame(walk, w->engines[machine].lacks_logins, w->names.engine[machine],
-                 CS_ON(CS_M_NODE, machine, CS_V_REMOVE_LOGIN))) {
-        (void)cs_explain(walk, mark, CS_B_REPLICA_LOGIN, w->names.engine[machine], NULL);
+    if (machine != CS_NONE && cs_lacks_login(w, machine)) {
+        const char *name = (w->design->sql.n_groups > 0 ? w->names.engine : w->names.node)[machine];
+        (void)cs_blame(walk, true, name, CS_ON(CS_M_NODE, machine, CS_V_REMOVE_LOGIN));
+        (void)cs_explain(walk, mark, CS_B_REPLICA_LOGIN, name, NULL);
+    }
+    const int blocked = machine == CS_NONE ? CS_NONE : cs_database_blocked_slot(w, d, machine);
+    if (blocked != CS_NONE) {
+        (void)cs_unserving_blocks(walk, blocked,
+                                  machine < w->design->n_nodes
+                                      ? w->names.resource[blocked / w->design->n_nodes]
+                                      : w->names.instance);
     }
     if (group != CS_NONE && w->availability[group].times_out) {
         (void)cs_block(walk, CS_B_REPLICA_TIMEOUT, w->names.resource[instance->resource], NULL);

@@ -1,5 +1,6 @@
 /* Blockers in the storage, its mirror, the paths to it, and its disks. */
 #include "models/blockers/walk.h"
+#include "models/infrastructure/cold_start.h"
 #include "models/infrastructure/domains.h"
 #include "models/infrastructure/links.h"
 #include "models/infrastructure/mirror.h"
@@ -66,6 +67,16 @@ static void explain_shared(struct cs_walk *walk, int mark, enum cs_blocker_id re
 static void target_blocks(struct cs_walk *walk)
 {
     const struct cs_world *w = walk->w;
+    const int fault = cs_standing_action(w, CS_ANY(CS_V_FAIL_STORAGE));
+    const bool is_unpowered = fault != CS_NONE && cs_unpowers_storage(&w->scenario->actions[fault]);
+    if (w->g->target_failed && (is_unpowered || cs_storage_is_starting(w))) {
+        const int first = walk->count;
+        (void)cs_blame(walk, is_unpowered, w->names.target, CS_ANY(CS_V_FAIL_STORAGE));
+        if (w->g->authority != 0 || !is_unpowered) {
+            (void)cs_explain(walk, first, CS_B_COLD_START, w->names.target, NULL);
+        }
+        return;
+    }
     if (w->g->target_supply.lacks && w->design->infrastructure.mirror.present) {
         mirror_blocks(walk);
     }

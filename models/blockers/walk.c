@@ -1,6 +1,7 @@
 /* The list that a walk collects, and the search for the action behind a fault. */
 #include "models/blockers/walk.h"
 
+#include "models/actions/defects.h"
 #include "vocabulary/faults.h"
 
 static void add(struct cs_walk *walk, struct cs_blocker blocker)
@@ -55,6 +56,24 @@ bool cs_blame(struct cs_walk *walk, bool is_broken, const char *part, struct cs_
                                       NULL, 0});
     }
     return is_broken;
+}
+
+bool cs_defect_blocks(struct cs_walk *walk, int slot, unsigned defects, const char *part)
+{
+    if (!cs_has_defect(walk->w, slot, defects)) {
+        return false;
+    }
+    int fault = cs_defect_cause(walk->w, slot, defects);
+    add(walk,
+        (struct cs_blocker){fault == CS_NONE ? CS_B_STOPPED : CS_B_FAULT, fault, part, NULL, 0});
+    return true;
+}
+
+bool cs_unserving_blocks(struct cs_walk *walk, int slot, const char *part)
+{
+    const int mark = walk->count;
+    return cs_defect_blocks(walk, slot, CS_DEFECT_BLOCK, part) &&
+           cs_explain(walk, mark, CS_B_SERVES_NOBODY, part, NULL);
 }
 
 bool cs_explain(struct cs_walk *walk, int mark, enum cs_blocker_id reason, const char *part,

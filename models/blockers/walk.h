@@ -41,6 +41,12 @@ int cs_standing_action(const struct cs_world *w, struct cs_suspects suspects);
  * `is_broken`. */
 bool cs_blame(struct cs_walk *walk, bool is_broken, const char *part, struct cs_suspects suspects);
 
+/* The same for any of these defects of a slot (actions/defects.h). Returns whether it has one. */
+bool cs_defect_blocks(struct cs_walk *walk, int slot, unsigned defects, const char *part);
+
+/* The slot runs but serves nobody, and no health check notices that. Returns whether it is so. */
+bool cs_unserving_blocks(struct cs_walk *walk, int slot, const char *part);
+
 /* Gives this reason to what was added since the mark; other reasons stay beside it. Adds it alone
  * if nothing was. Returns true. */
 bool cs_explain(struct cs_walk *walk, int mark, enum cs_blocker_id reason, const char *part,

@@ -2,6 +2,7 @@
  * restarting. */
 #include "models/cluster/resource.h"
 
+#include "models/actions/defects.h"
 #include "models/cluster/authority.h"
 #include "models/cluster/calls.h"
 #include "models/cluster/health.h"
@@ -14,6 +15,7 @@
 #include "models/cluster/storage.h"
 #include "models/cluster/votes.h"
 #include "models/sql/database.h"
+#include "models/sql/instance.h"
 #include "models/sql/sql.h"
 #include "models/xprotect/components.h"
 #include "models/xprotect/identity.h"
@@ -73,8 +75,8 @@ static bool may_come_online(const void *v, uint32_t r)
     int owner = cs_resource_owner(w, (int)r);
     return w->resources[r].want && !w->resources[r].absent && owner != CS_NONE &&
            cs_has(w->g->authority, owner) && !cs_view_is_beside(w, owner) &&
-           cs_member_runs(w, owner) &&
-           w->nodes[owner].service != CS_SVC_HUNG && cs_providers_up(w, (int)r);
+           cs_member_runs(w, owner) && w->nodes[owner].service != CS_SVC_HUNG &&
+           cs_providers_up(w, (int)r);
 }
 
 static bool is_running(const struct cs_world *w, int r)
@@ -108,13 +110,12 @@ static bool started_well(const void *v, uint32_t r)
     const struct cs_resource *design = &w->design->resources[r];
     const struct cs_resource_run *res = &w->resources[r];
     int place = res->place;
-    if (place == CS_NONE || !cs_host_runs(w, place) || cs_has(res->start_broken, place) ||
-        res->killed_early) {
+    if (place == CS_NONE || !cs_host_runs(w, place) ||
+        cs_resource_has(w, (int)r, place, CS_DEFECT_START) || res->killed_early) {
         return false;
     }
-    if (class_of(w, r) == CS_CLASS_SERVICE &&
-        (!cs_account_logs_on(w, design->account, place) ||
-         !cs_service_installed(w, (int)r, place))) {
+    if (class_of(w, r) == CS_CLASS_SERVICE && (!cs_account_logs_on(w, design->account, place) ||
+                                               !cs_service_installed(w, (int)r, place))) {
         return false;
     }
     if (!cs_sql_can_start(w, (int)r, place)) {
@@ -140,6 +141,14 @@ static bool started_well(const void *v, uint32_t r)
 }
 
 /* ---- Work: the thing itself ---- */
+
+/* SQL Server that serves nobody keeps its databases open, and they refuse access (sql/access.c). */
+static bool is_blocked(const struct cs_world *w, uint32_t r)
+{
+    return w->g->n_unserving != 0 &&
+           cs_resource_has(w, (int)r, w->resources[r].place, CS_DEFECT_BLOCK) &&
+           cs_instance_as(w, (int)r) == CS_NONE;
+}
 
 static const char *reason_of(const struct cs_world *w, uint32_t r)
 {
@@ -167,6 +176,9 @@ static bool works(const struct cs_world *w, uint32_t r)
     const struct cs_resource_run *res = &w->resources[r];
     int place = res->place;
     if (res->process != CS_PROC_WELL || place == CS_NONE || !cs_host_runs(w, place)) {
+        return false;
+    }
+    if (is_blocked(w, r)) {
         return false;
     }
     switch (class_of(w, r)) {
@@ -338,7 +350,7 @@ static void call_online(void *v, uint32_t r)
     cs_time takes = cs_dist_sample(&design->timings[CS_T_ONLINE_TIME].dist, &res->online);
     cs_time waits = cs_sql_start_delay(w, (int)r, place);
     takes += waits;
-    if (res->hung || cs_has(res->start_stalled, place)) {
+    if (res->hung || cs_resource_has(w, (int)r, place, CS_DEFECT_STALL)) {
         takes = -1;
     } else if (cs_second_keeps(w, design->group, place)) {
         takes = 0;
@@ -536,12 +548,12 @@ void cs_resource_left_failed(struct cs_world *w, int resource)
         return;
     }
     uint64_t cause = w->kernel.state->cause;
-    cs_tell(w, (struct cs_record){.kind = CS_KIND_WAIT,
-                                  .subject = w->names.resource[resource],
-                                  .what = witness ? "WitnessRestartInterval"
-                                                  : "RetryPeriodOnFailure",
-                                  .value = cs_world_now(w) + wait,
-                                  .has_value = true});
+    cs_tell(w,
+            (struct cs_record){.kind = CS_KIND_WAIT,
+                               .subject = w->names.resource[resource],
+                               .what = witness ? "WitnessRestartInterval" : "RetryPeriodOnFailure",
+                               .value = cs_world_now(w) + wait,
+                               .has_value = true});
     cs_tell_resource(w, resource, CS_RES_ON_RETRY, wait);
     cs_because(&w->kernel, cause);
 }
@@ -674,7 +686,7 @@ static void fail_to_start(void *v, uint32_t r)
     switch (class_of(w, r)) {
     case CS_CLASS_DISK:
         id = design->disk != CS_NONE && node != CS_NONE && cs_path_up(w, node, design->disk) ? 1037
-                                                                                            : 1034;
+                                                                                             : 1034;
         break;
     case CS_CLASS_ADDRESS:
         id = w->resources[r].duplicate ? 1049 : cs_address_failed(w, (int)r) ? 0 : 1077;
@@ -696,8 +708,13 @@ static void fail_to_start(void *v, uint32_t r)
         id = 1207;
         break;
     }
-    if (id != 0) {
+    /* The events of the other classes name a cause, and a defect has none of them. */
+    const bool is_defect = cs_resource_has(w, (int)r, node, CS_DEFECT_START);
+    if (id != 0 && (!is_defect || class_of(w, r) == CS_CLASS_SERVICE)) {
         cs_event_log(w, node, id, w->names.resource[r]);
+    }
+    if (node != CS_NONE) {
+        cs_start_has_failed(w, cs_resource_slot(w, (int)r, node));
     }
     fail(w, r);
 }
@@ -717,11 +734,11 @@ static void time_out(void *v, uint32_t r)
     fail(w, r);
 }
 
-#define MACHINE_DEF "models/cluster/resource.def"
+#define MACHINE_DEF    "models/cluster/resource.def"
 #define MACHINE_OBJECT cs_machine_resource
-#define MACHINE_NAME "resource"
+#define MACHINE_NAME   "resource"
 #define MACHINE_TITLE  "A clustered resource."
 #define MACHINE_SILENT false
-#define MACHINE_S(id) CS_RES_##id
-#define MACHINE_T(id) CS_RES_ON_##id
+#define MACHINE_S(id)  CS_RES_##id
+#define MACHINE_T(id)  CS_RES_ON_##id
 #include "models/machine_table.h"

@@ -94,11 +94,10 @@ struct cs_resource_run {
     bool checked;      /* a disk: its file system is checked while it comes online */
     bool hung;         /* its entry points do not return */
     bool unkillable;
-    bool deadlocked;  /* event 1230 was logged for the call that hangs */
-    bool separate;    /* runs in a monitor of its own */
-    bool duplicate;   /* another machine has its address */
-    bool ladder_done; /* left Failed: nothing but a retry, a move or a person will start it */
-    cs_nodes start_broken, start_stalled;
+    bool deadlocked;   /* event 1230 was logged for the call that hangs */
+    bool separate;     /* runs in a monitor of its own */
+    bool duplicate;    /* another machine has its address */
+    bool ladder_done;  /* left Failed: nothing but a retry, a move or a person will start it */
     cs_nodes possible; /* owners */
     int64_t restarts;
     cs_time restarts_since;

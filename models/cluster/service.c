@@ -1,6 +1,7 @@
 /* models/cluster/service.c: the Cluster service of a node, from start to end. */
 #include "models/cluster/service.h"
 
+#include "models/actions/defects.h"
 #include "models/cluster/apart.h"
 #include "models/cluster/authority.h"
 #include "models/cluster/calls.h"
@@ -51,6 +52,11 @@ static bool may_start(const void *v, uint32_t n)
     return cs_host_runs(w, (int)n) && !w->nodes[n].evicted;
 }
 
+static bool is_broken(const void *v, uint32_t n)
+{
+    return cs_has_defect(v, cs_cluster_service_slot(v, (int)n), CS_DEFECT_START);
+}
+
 static bool can_join(const void *v, uint32_t n)
 {
     return cs_view_can_take(v, (int)n);
@@ -79,6 +85,7 @@ static void load_database(void *v, uint32_t n)
 {
     struct cs_world *w = v;
     struct cs_node_run *node = &w->nodes[n];
+    w->slots[cs_cluster_service_slot(w, (int)n)].has_failed = false;
     node->told = false;
     node->told_cut = false;
     node->told_out = false;
@@ -98,6 +105,13 @@ static void load_database(void *v, uint32_t n)
     }
     cs_tell_node(w, CS_CAST_SERVICE, (int)n, CS_SVC_ON_LOADED,
                  draw(w, n, CS_T_SERVICE_START, &node->start));
+}
+
+static void fail_to_start(void *v, uint32_t n)
+{
+    struct cs_world *w = v;
+    w->nodes[n].forced = w->nodes[n].prevent_quorum = false; /* they were for that start alone */
+    cs_start_has_failed(w, cs_cluster_service_slot(w, (int)n));
 }
 
 static void begin_join(void *v, uint32_t n)

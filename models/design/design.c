@@ -34,11 +34,12 @@ const struct cs_prop cs_props[CS_PROPS] = {
 #include "models/design/props.def"
 };
 
-#define CS_DIST_BY_TYPE    CS_DIST_CONSTANT
-#define BY_TYPE_BY_TYPE    true
-#define BY_TYPE_UNIFORM    false
-#define BY_TYPE_TRIANGULAR false
-#define BY_TYPE_CONSTANT   false
+#define CS_DIST_IN_MS_BY_TYPE CS_DIST_IN_MS_CONSTANT
+#define BY_TYPE_MOSTLY_QUICK  false
+#define BY_TYPE_BY_TYPE       true
+#define BY_TYPE_UNIFORM       false
+#define BY_TYPE_TRIANGULAR    false
+#define BY_TYPE_CONSTANT      false
 
 const struct cs_timing cs_timings[CS_TIMINGS] = {
 #define TIMING(scope, id, name, family, a, b, c, source, meaning)                                  \

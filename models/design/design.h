@@ -677,10 +677,17 @@ static inline const char *cs_option_word(const struct cs_action_spec *action, in
                                               : NULL;
 }
 
+/* Whether the action only takes the power of the shared storage. */
+static inline bool cs_unpowers_storage(const struct cs_action_spec *action)
+{
+    return action->verb == CS_V_FAIL_STORAGE && (action->flags & CS_O_POWER_LOSS) != 0;
+}
+
 /* Whether the action names a computer in place of a resource: it means SQL Server on it. */
 static inline bool cs_is_about_sql_outside(const struct cs_action_spec *action)
 {
-    return action->computer != CS_NONE && (cs_verbs[action->verb].needs & CS_A_RESOURCE) != 0 &&
+    return action->computer != CS_NONE && action->component == CS_NONE &&
+           (cs_verbs[action->verb].needs & CS_A_RESOURCE) != 0 &&
            (cs_verbs[action->verb].may & CS_A_COMPUTER) != 0;
 }
 

@@ -143,3 +143,21 @@ int cs_network_switches(const struct cs_design *design, int network, int *first)
     }
     return count;
 }
+
+struct cs_duration cs_array_start_time(const struct cs_design *design)
+{
+    const struct cs_timing *usual = &cs_timings[CS_T_ARRAY_START];
+    return design->infrastructure.timings != NULL
+               ? design->infrastructure.timings[CS_T_ARRAY_START]
+               : (struct cs_duration){.dist = usual->fallback,
+                                      .provenance = CS_PROV_ASSUMED,
+                                      .source = usual->source};
+}
+
+bool cs_has_placed_array(const struct cs_design *design)
+{
+    const struct cs_infrastructure *all = &design->infrastructure;
+    return all->mirror.present
+               ? all->mirror.arrays[0].domain != CS_NONE || all->mirror.arrays[1].domain != CS_NONE
+               : cs_storage_domain(design) != CS_NONE;
+}

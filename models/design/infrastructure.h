@@ -127,8 +127,14 @@ int cs_domain_around(const struct cs_design *design, int domain, enum cs_domain_
  * else 1. Either may be CS_NONE. */
 int cs_link_routes(const struct cs_design *design, int a, int b);
 
-/* Whether the component can hang outside the cluster's control (F37): it is a service that a
- * cluster could run, and no resource. */
+/* "StartTime" of the storage, also in a design without infrastructure. */
+struct cs_duration cs_array_start_time(const struct cs_design *design);
+
+/* Whether an array is in a fault domain, so that it loses power with that and then has to start. */
+bool cs_has_placed_array(const struct cs_design *design);
+
+/* Whether the component's hangs outside the cluster's control have a default rate (F37): it is a
+ * service that a cluster could run, and no resource. A scenario can make any component hang. */
 bool cs_component_can_hang(const struct cs_design *design, int component);
 
 /* How many switches of the network are described. The first one's number goes to `first`, unless

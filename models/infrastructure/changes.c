@@ -3,6 +3,7 @@
 
 #include "models/cluster/network.h"
 #include "models/cluster/route.h"
+#include "models/infrastructure/cold_start.h"
 #include "models/infrastructure/domains.h"
 #include "models/infrastructure/mirror.h"
 #include "models/infrastructure/monitoring.h"
@@ -13,6 +14,7 @@ void cs_infrastructure_reset(struct cs_world *w, uint64_t seed, uint32_t replica
 {
     if (cs_has_infrastructure(w)) {
         cs_domains_reset(w, seed, replication);
+        cs_arrays_reset(w, seed, replication);
         cs_mirror_reset(w, seed, replication);
         cs_monitoring_reset(w, seed, replication);
     }
@@ -67,7 +69,9 @@ uint32_t cs_infrastructure_actors(const struct cs_world *w)
 
 void cs_infrastructure_clock(struct cs_world *w, uint32_t actor, uint8_t timer)
 {
-    if (timer < CS_TIMER_RESTART) {
+    if (timer == CS_TIMER_BOOT) {
+        cs_array_has_started(w, (int)actor);
+    } else if (timer < CS_TIMER_RESTART) {
         cs_mirror_clock(w, (int)actor, timer);
     } else if (timer < CS_TIMER_DETECTION) {
         cs_virtual_clock(w, (int)actor, timer);
@@ -102,9 +106,9 @@ bool cs_timer_runs(const struct cs_world *w, int actor, uint8_t timer)
 /* Only arrays have a table of states (array.def): this one gives everything its timers. */
 static const struct cs_named timer_states[] = {{"Waiting", "for its time"}};
 static const struct cs_named timer_triggers[CS_INFRASTRUCTURE_TIMERS] = {
-    {"switch", NULL},    {"resync", NULL}, {"pause", NULL},     {"restart", NULL},
-    {"datastore", NULL}, {"stall", NULL},  {"move-back", NULL}, {"detection", NULL},
-    {"response", NULL},  {"start", NULL}};
+    {"switch", NULL},    {"resync", NULL},    {"pause", NULL}, {"boot", NULL},
+    {"restart", NULL},   {"datastore", NULL}, {"stall", NULL}, {"move-back", NULL},
+    {"detection", NULL}, {"response", NULL},  {"start", NULL}};
 static uint16_t timer_first[CS_INFRASTRUCTURE_TIMERS];
 
 struct cs_machine cs_machine_infrastructure = CS_TIMERS_ONLY(

@@ -1,6 +1,7 @@
 /* models/infrastructure/domains.c: see domains.h. */
 #include "models/infrastructure/domains.h"
 
+#include "models/infrastructure/cold_start.h"
 #include "models/world.h"
 #include "models/xprotect/computer.h"
 
@@ -136,7 +137,8 @@ void cs_domains_supply(struct cs_world *w, const struct cs_origin *origin)
     int share = cs_share_domain(w->design);
     if (storage != CS_NONE) {
         cs_because(&w->kernel, origin->record);
-        (void)cs_supply_set(w, &g->target_supply, &g->target_failed, cs_domain_is_dark(w, storage),
+        (void)cs_supply_set(w, &g->target_supply, &g->target_failed,
+                            cs_array_is_cold(w, 0, storage),
                             (struct cs_consequence){w->names.target, origin->subject,
                                                     CS_V_FAIL_STORAGE, CS_V_REPAIR_STORAGE});
     }

@@ -2,6 +2,7 @@
 #include "models/infrastructure/mirror.h"
 
 #include "models/infrastructure/changes.h"
+#include "models/infrastructure/cold_start.h"
 #include "models/infrastructure/domains.h"
 #include "models/infrastructure/links.h"
 #include "models/world.h"
@@ -229,7 +230,7 @@ static uint64_t supply_array(struct cs_world *w, int a, const struct cs_origin *
     bool headless = a == 0 && all != 0 && w->g->controllers_failed == all;
     cs_because(&w->kernel, origin->record);
     (void)cs_supply_set(w, &run->supply, &run->down,
-                        headless || cs_domain_is_dark(w, design_of(w)->arrays[a].domain),
+                        cs_array_is_cold(w, a, design_of(w)->arrays[a].domain) || headless,
                         (struct cs_consequence){w->names.array[a], origin->subject, CS_V_FAIL_ARRAY,
                                                 CS_V_REPAIR_ARRAY});
     return w->kernel.state->cause;

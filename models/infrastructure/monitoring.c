@@ -1,6 +1,7 @@
 /* models/infrastructure/monitoring.c: see monitoring.h. */
 #include "models/infrastructure/monitoring.h"
 
+#include "models/actions/defects.h"
 #include "models/infrastructure/changes.h"
 #include "models/infrastructure/supply.h"
 #include "models/sql/instance.h"
@@ -32,14 +33,26 @@ static const char *name_of(const struct cs_world *w, int service)
     return is_outside(w, service) ? w->names.instance : w->names.resource[service];
 }
 
+/* It hangs, or it runs and serves nobody. */
 static bool hangs(const struct cs_world *w, int service)
 {
     if (copy_of(w, service) >= 0) {
-        return w->copy_runs[copy_of(w, service)].hung;
+        const int copy = copy_of(w, service);
+        return cs_has_defect(w, cs_copy_slot(w, copy), CS_DEFECT_HANG) ||
+               (cs_has_defect(w, cs_copy_slot(w, copy), CS_DEFECT_BLOCK) && cs_copy_runs(w, copy));
     }
-    return is_outside(w, service)
-               ? cs_standalone_process(w, instance_of(w, service)) == CS_PROC_HUNG
-               : w->resources[service].process == CS_PROC_HUNG;
+    if (is_outside(w, service)) {
+        const int instance = instance_of(w, service), machine = cs_instance_machine(w, instance);
+        return cs_standalone_process(w, instance) == CS_PROC_HUNG ||
+               (machine != CS_NONE &&
+                cs_has_defect(w, cs_instance_slot(w, machine - w->design->n_nodes),
+                              CS_DEFECT_BLOCK));
+    }
+    const struct cs_resource_run *run = &w->resources[service];
+    return run->process == CS_PROC_HUNG ||
+           (run->process == CS_PROC_WELL &&
+            cs_types[w->design->resources[service].type].class == CS_CLASS_SERVICE &&
+            cs_resource_has(w, service, run->place, CS_DEFECT_BLOCK));
 }
 
 void cs_monitoring_reset(struct cs_world *w, uint64_t seed, uint32_t replication)
@@ -85,7 +98,8 @@ static void end_process(struct cs_world *w, int service)
 
 static void start_instance(struct cs_world *w, int instance)
 {
-    if (cs_standalone_process(w, instance) == CS_PROC_KILLED) {
+    if (cs_standalone_process(w, instance) == CS_PROC_KILLED &&
+        !cs_standalone_fails_to_start(w, instance)) {
         (void)cs_tell_consequence(w, CS_V_REPAIR_SERVICE, w->names.instance, w->names.monitor);
         cs_standalone_set(w, instance, CS_PROC_WELL);
     }

@@ -40,4 +40,8 @@ bool cs_pair_defers_work(const struct cs_world *w, int computer);
 /* Whether an operator who gives up no newer data has a node to start. False without a pair. */
 bool cs_pair_awaits_operator(const struct cs_world *w);
 
+/* The slot of SQL Server or the Management Server, if that fails to start on node `n` of the pair
+ * (actions/defects.h); CS_NONE. */
+int cs_pair_broken_slot(const struct cs_world *w, int n);
+
 #endif

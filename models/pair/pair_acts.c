@@ -31,7 +31,8 @@ int cs_pair_machine_meant(const struct cs_world *w, int computer)
 static bool awaits_start(const struct cs_world *w, int n)
 {
     const struct cs_pair_node_run *node = &w->pair->nodes[n];
-    return node->state == CS_PAIR_STOP && has_console(w, n) && !node->is_held && !node->is_broken;
+    return node->state == CS_PAIR_STOP && has_console(w, n) && !node->is_held && !node->is_broken &&
+           cs_pair_broken_slot(w, n) == CS_NONE;
 }
 
 /* Its data is up to date, and its partner neither leads nor is about to. */

@@ -1,5 +1,6 @@
 /* What the leading node runs: the order of start and stop (M32), the checks that restart it in
  * place (M28, M31), and the pair as a supervisor of components and of the virtual address. */
+#include "models/actions/defects.h"
 #include "models/pair/node.h"
 #include "models/world.h"
 #include "models/xprotect/components.h"
@@ -192,12 +193,30 @@ void cs_services_end(struct cs_world *w, int n)
     set_started(w, n, 0);
 }
 
+int cs_pair_broken_slot(const struct cs_world *w, int n)
+{
+    const int sql = cs_instance_slot(w, w->design->pair.computers[n]);
+    const int manager = copy_of(w, n, CS_C_MANAGEMENT_SERVER);
+    if (cs_pair_has_sql(w->design) && cs_has_defect(w, sql, CS_DEFECT_START)) {
+        return sql;
+    }
+    return manager != CS_NONE && cs_has_defect(w, cs_copy_slot(w, manager), CS_DEFECT_START)
+               ? cs_copy_slot(w, manager)
+               : CS_NONE;
+}
+
 static void end_step(struct cs_world *w, int n)
 {
     const struct cs_pair_node_run *node = &w->pair->nodes[n];
     enum step next = node->step + 1;
-    if (node->step == START_MANAGER && node->is_broken) {
-        cs_pair_detect(w, n, "start failure", name_of_group(w, MANAGER), "M33");
+    const int broken = cs_pair_broken_slot(w, n);
+    const bool is_sql = broken != CS_NONE && broken < cs_copy_slot(w, 0);
+    const bool fails = broken != CS_NONE && node->step == (is_sql ? START_SQL : START_MANAGER);
+    if (fails || (node->step == START_MANAGER && node->is_broken)) {
+        cs_pair_detect(w, n, "start failure", name_of_group(w, steps[node->step].about), "M33");
+        if (fails) {
+            cs_start_has_failed(w, broken);
+        }
         cs_pair_leave(w, n, CS_EXIT_STOP);
     } else if (next != STOPPED || node->exit == CS_EXIT_RESTART) {
         begin_step(w, n, next == STOPPED ? START_IIS : next);
@@ -231,7 +250,8 @@ static struct finding next_finding(const struct cs_world *w, int n)
         bool is_sql = checks[i].type == CS_NONE;
         int copy = is_sql ? CS_NONE : copy_of(w, n, (enum cs_component_id)checks[i].type);
         bool is_missing = is_sql ? w->pair->sql_on == n && w->instance_runs->ended
-                                 : copy != CS_NONE && w->copy_runs[copy].stopped;
+                                 : copy != CS_NONE && (w->copy_runs[copy].stopped ||
+                                                       w->copy_runs[copy].state == CS_COPY_FAILED);
         cs_time interval = cs_pair_prop(w, checks[i].interval);
         if (!is_missing || interval == 0) {
             continue;

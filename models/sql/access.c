@@ -1,4 +1,5 @@
 /* Whether applications can use a database: see database.h. */
+#include "models/actions/defects.h"
 #include "models/pair/pair.h"
 #include "models/sql/database.h"
 #include "models/sql/hosting.h"
@@ -19,6 +20,32 @@ static bool has_lost_tempdb(const struct cs_world *w, int instance)
     return false;
 }
 
+int cs_database_blocked_slot(const struct cs_world *w, int database, int machine)
+{
+    const struct cs_design *design = w->design;
+    if (machine >= design->n_nodes) {
+        const int slot = cs_instance_slot(w, machine - design->n_nodes);
+        return cs_has_defect(w, slot, CS_DEFECT_BLOCK) ? slot : CS_NONE;
+    }
+    const int own = w->instances[w->instance_of[database]].resource;
+    const int disk = design->sql.databases[database].disk;
+    for (int r = 0; r < design->n_resources; r++) {
+        bool is_needed = r == own || (disk != CS_NONE && design->resources[r].disk == disk);
+        if (is_needed && cs_resource_has(w, r, machine, CS_DEFECT_BLOCK)) {
+            return cs_resource_slot(w, r, machine);
+        }
+    }
+    return CS_NONE;
+}
+
+bool cs_lacks_login(const struct cs_world *w, int machine)
+{
+    return w->design->sql.n_groups > 0
+               ? w->engines[machine].lacks_logins
+               : w->g->n_unserving != 0 && machine < w->design->n_nodes &&
+                     cs_resource_has(w, cs_sql_resource(w->design), machine, CS_DEFECT_LOGIN);
+}
+
 /* Why the instance on the machine serves nobody who reaches it; NULL. */
 static const char *refusal_on(const struct cs_world *w, int database, int machine)
 {
@@ -26,8 +53,11 @@ static const char *refusal_on(const struct cs_world *w, int database, int machin
     if (has_lost_tempdb(w, w->instance_of[database])) {
         return "tempdb is lost";
     }
-    if (w->design->sql.n_groups > 0 && w->engines[machine].lacks_logins) {
+    if (cs_lacks_login(w, machine)) {
         return "the login is missing";
+    }
+    if (w->g->n_unserving != 0 && cs_database_blocked_slot(w, database, machine) != CS_NONE) {
+        return "its instance or disk serves nobody";
     }
     const int named = cs_named_replica_node(w->design);
     if (named != CS_NONE && named != machine) {
@@ -119,7 +149,8 @@ void cs_databases_look_at_access(struct cs_world *w)
 bool cs_database_usable(const struct cs_world *w, int database, int from)
 {
     if (w->design->pair.present && cs_pair_has_second_sql(w, from)) {
-        return !w->databases[database].damaged;
+        return !w->databases[database].damaged &&
+               cs_database_blocked_slot(w, database, from) == CS_NONE;
     }
     int machine = cs_database_machine(w, database);
     if (machine == CS_NONE || w->databases[database].state != CS_DB_ONLINE ||

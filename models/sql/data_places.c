@@ -131,7 +131,7 @@ static unsigned storage_destroyed(const struct cs_design *design, int disk,
         return all_if(cs_domain_within(design, cs_storage_domain(design), action->domain));
     }
     bool of_disk = action->verb == CS_V_FAIL_DISK || action->verb == CS_V_CORRUPT_VOLUME;
-    return all_if(action->verb == CS_V_FAIL_STORAGE ||
+    return all_if((action->verb == CS_V_FAIL_STORAGE && !cs_unpowers_storage(action)) ||
                   (of_disk && disk != CS_NONE && disk == action->disk));
 }
 

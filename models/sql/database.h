@@ -53,4 +53,9 @@ bool cs_database_restored(struct cs_world *w, int database);
  * to make it, or the database is in recovery. */
 bool cs_database_renew(struct cs_world *w, int database);
 
+/* What keeps applications from a database whose instance runs on the machine: the slot of that
+ * instance or of its disk, if it serves nobody (CS_NONE: both serve); a missing login. */
+int cs_database_blocked_slot(const struct cs_world *w, int database, int machine);
+bool cs_lacks_login(const struct cs_world *w, int machine);
+
 #endif

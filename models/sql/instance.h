@@ -47,6 +47,10 @@ int cs_instance_machine(const struct cs_world *w, int instance);
 enum cs_process cs_standalone_process(const struct cs_world *w, int instance);
 void cs_standalone_set(struct cs_world *w, int instance, enum cs_process process);
 
+/* Somebody starts it. Returns whether a defect makes that fail; never in a pair, which checks its
+ * own starts. */
+bool cs_standalone_fails_to_start(struct cs_world *w, int instance);
+
 /* The computer boots, and will start its instance, if it has one. */
 void cs_standalone_boots(struct cs_world *w, int computer);
 

@@ -1,6 +1,7 @@
 /* models/sql/replica_acts.c: see replica_acts.h. */
 #include "models/sql/replica_acts.h"
 
+#include "models/actions/defects.h"
 #include "models/cluster/group.h"
 #include "models/cluster/network.h"
 #include "models/cluster/resource.h"
@@ -132,8 +133,15 @@ static struct cs_outcome set_logins(struct cs_world *w, const struct cs_action_s
                                     uint64_t record __attribute__((unused)))
 {
     bool lacks = action->verb == CS_V_REMOVE_LOGIN;
-    if (w->engines[action->node].lacks_logins == lacks) {
+    if (cs_lacks_login(w, action->node) == lacks) {
         return cs_refused(lacks ? "the login is missing" : "the login exists", 0);
+    }
+    cs_tell_news(w, CS_NEWS_DATABASES);
+    if (w->design->sql.n_groups == 0) {
+        (void)cs_tell_fault(w, action, w->names.node[action->node], CS_NONE);
+        cs_defect_set(w, cs_resource_slot(w, cs_sql_resource(w->design), action->node),
+                      CS_DEFECT_LOGIN, lacks);
+        return cs_done();
     }
     tell_fault(w, action, action->node);
     w->engines[action->node].lacks_logins = lacks;
@@ -144,7 +152,6 @@ static struct cs_outcome set_logins(struct cs_world *w, const struct cs_action_s
                                         .rule = cs_provenance_name(CS_PROV_DERIVED),
                                         .value = !lacks,
                                         .has_value = true});
-    cs_tell_news(w, CS_NEWS_DATABASES);
     return cs_done();
 }
 
@@ -239,7 +246,7 @@ static struct cs_outcome change_copies(struct cs_world *w, const struct cs_actio
     return changes ? cs_done() : cs_refused(why, 0);
 }
 
-/* ---- Modes ---- */
+/* ---- Modes and removal ---- */
 
 static void tell_mode(struct cs_world *w, int g, int k, const char *name, const char *mode)
 {
@@ -282,8 +289,22 @@ static struct cs_outcome set_modes(struct cs_world *w, const struct cs_action_sp
     return cs_done();
 }
 
-static struct cs_outcome set_replica(struct cs_world *w, const struct cs_action_spec *action,
-                                     uint64_t record)
+static struct cs_outcome remove_replica(struct cs_world *w, int g, int k)
+{
+    if (!w->resources[w->design->sql.groups[g].resource].works) {
+        return cs_refused("the availability group has no primary", 0);
+    }
+    if (k == cs_primary_of(w, g)) {
+        return cs_refused("the replica is the primary", 0);
+    }
+    cs_tell_news(w, CS_NEWS_INSTANCE);
+    return cs_synchronization_remove(w, g, k) ? cs_done()
+                                              : cs_refused("the replica has been removed", 0);
+}
+
+/* What is done on the primary to the replicas of a node, which may be down. */
+static struct cs_outcome alter_replicas(struct cs_world *w, const struct cs_action_spec *action,
+                                        uint64_t record)
 {
     struct cs_outcome outcome = cs_refused("the node has no replica", 0);
     for (int g = 0; g < w->design->sql.n_groups; g++) {
@@ -291,7 +312,9 @@ static struct cs_outcome set_replica(struct cs_world *w, const struct cs_action_
         if (k != CS_NONE &&
             (action->group == CS_NONE || g == cs_availability_group_in(w->design, action->group))) {
             cs_because(&w->kernel, record);
-            const struct cs_outcome own = set_modes(w, action, g, k);
+            const struct cs_outcome own = action->verb == CS_V_SET_REPLICA
+                                              ? set_modes(w, action, g, k)
+                                              : remove_replica(w, g, k);
             outcome = outcome.why == NULL ? outcome : own;
         }
     }
@@ -300,16 +323,20 @@ static struct cs_outcome set_replica(struct cs_world *w, const struct cs_action_
 
 /* ---- Manual failover ---- */
 
-/* A database that is being reverted would need a restore afterwards (A33). */
+/* A database that is being reverted would need a restore afterwards (A33). A replica without any
+ * joined database is no longer one (A68). */
 static bool can_be_forced(const struct cs_world *w, int g, int k)
 {
+    bool has_databases = false, has_joined = false;
     CS_EACH_DATABASE(d, w, g)
     {
         if (cs_replica_database(w, d, k)->state == CS_SYNC_REVERTING) {
             return false;
         }
+        has_databases = true;
+        has_joined |= !cs_replica_database(w, d, k)->is_removed;
     }
-    return true;
+    return has_joined || !has_databases;
 }
 
 static struct cs_outcome check_target(const struct cs_world *w, const struct cs_action_spec *action,
@@ -367,7 +394,8 @@ cs_verb_act *const cs_replica_acts[CS_VERBS] = {
     [CS_V_REPAIR_REPLICA_DISK] = change_copies,
     [CS_V_BLOCK_ENDPOINT] = set_endpoint,
     [CS_V_UNBLOCK_ENDPOINT] = set_endpoint,
-    [CS_V_SET_REPLICA] = set_replica,
+    [CS_V_SET_REPLICA] = alter_replicas,
+    [CS_V_REMOVE_REPLICA] = alter_replicas,
     [CS_V_REMOVE_LOGIN] = set_logins,
     [CS_V_ADD_LOGIN] = set_logins,
     [CS_V_SUSPEND_DATABASE] = change_copies,

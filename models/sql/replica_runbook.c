@@ -155,6 +155,59 @@ static bool needs_modes(const struct cs_world *w, int g, int k, struct cs_action
     return is_synchronous != now->is_synchronous || designed->is_automatic != now->is_automatic;
 }
 
+/* ---- Required secondaries (A69) ---- */
+
+static int64_t required_now(const struct cs_world *w, int g)
+{
+    return cs_resource_prop(w, design_of(w, g)->resource, CS_P_REQUIRED_SECONDARIES);
+}
+
+static int64_t required_as_designed(const struct cs_world *w, int g)
+{
+    return w->design->resources[design_of(w, g)->resource].props[CS_P_REQUIRED_SECONDARIES].value;
+}
+
+static bool lacks_secondaries(const struct cs_world *w, int g)
+{
+    bool lacks = false;
+    CS_EACH_DATABASE(d, w, g)
+    {
+        lacks |= w->databases[d].lacks_secondaries;
+    }
+    return lacks;
+}
+
+/* A design that requires more secondaries than it has is a flaw, which stays. */
+static bool can_have_required(const struct cs_world *w, int g)
+{
+    const struct cs_availability_group *it = design_of(w, g);
+    int64_t count = 0;
+    for (int k = 0; k < it->n_replicas; k++) {
+        count += k != it->primary && it->replicas[k].is_synchronous &&
+                 it->replicas[k].suspended_for == 0;
+    }
+    return it->replicas[it->primary].is_synchronous && count >= required_as_designed(w, g);
+}
+
+/* It is raised again only at home, because a failback changes the commit modes once more. */
+static bool needs_required(const struct cs_world *w, enum cs_task_id task, int g,
+                           struct cs_action_spec *action)
+{
+    action->resource = design_of(w, g)->resource;
+    action->property = CS_P_REQUIRED_SECONDARIES;
+    if (task == CS_TASK_LOWER_REQUIRED) {
+        action->value = 0;
+        return lacks_secondaries(w, g) && can_have_required(w, g);
+    }
+    int64_t ready = 0;
+    for (int k = 0; k < design_of(w, g)->n_replicas; k++) {
+        ready += k != cs_primary_of(w, g) && has_caught_up(w, g, k) && cs_replica_is_ready(w, g, k);
+    }
+    action->value = required_as_designed(w, g);
+    return w->staff->done_at[CS_TASK_LOWER_REQUIRED] > 0 && required_now(w, g) < action->value &&
+           ready >= action->value && !is_misplaced(w, g);
+}
+
 /* ---- All tasks ---- */
 
 static bool needs_failover(const struct cs_world *w, enum cs_task_id task, int g, int k)
@@ -170,6 +223,10 @@ bool cs_replica_needs(const struct cs_world *w, enum cs_task_id task, int group,
     if (replica >= it->n_replicas || !w->groups[role_of(w, group)].persistent) {
         return false;
     }
+    if (cs_tasks[task].verb == CS_V_SET_PROPERTY) {
+        return replica == cs_primary_of(w, group) && w->resources[it->resource].works &&
+               needs_required(w, task, group, action);
+    }
     action->group = cs_verb_takes(cs_tasks[task].verb, CS_M_GROUP) ? role_of(w, group) : CS_NONE;
     if (cs_tasks[task].verb == CS_V_SWITCH_AVAILABILITY_GROUP) {
         action->to = it->replicas[replica].node;
@@ -183,6 +240,9 @@ bool cs_replica_needs(const struct cs_world *w, enum cs_task_id task, int group,
     if (task == CS_TASK_SET_MODES) {
         return needs_modes(w, group, replica, action);
     }
+    if (task == CS_TASK_REMOVE_REPLICA) {
+        return cs_replica_fills_log(w, group, replica);
+    }
     /* Data movement that the design has suspended is a fault that nobody has noticed. */
     const struct copies any = copies_of(w, group, replica);
     return w->availability[group].replicas[replica].is_connected &&
@@ -194,14 +254,15 @@ bool cs_replica_needs(const struct cs_world *w, enum cs_task_id task, int group,
 bool cs_groups_are_settled(const struct cs_world *w)
 {
     for (int g = 0; g < w->design->sql.n_groups; g++) {
-        if (cs_primary_of(w, g) == CS_NONE || is_misplaced(w, g)) {
+        if (cs_primary_of(w, g) == CS_NONE || is_misplaced(w, g) || lacks_secondaries(w, g) ||
+            required_now(w, g) != required_as_designed(w, g)) {
             return false;
         }
         for (int k = 0; k < design_of(w, g)->n_replicas; k++) {
             const struct cs_replica *designed = &design_of(w, g)->replicas[k];
             const struct cs_replica_run *now = &w->availability[g].replicas[k];
             const struct copies any = copies_of(w, g, k);
-            if (any.is_suspended || any.is_removed ||
+            if (any.is_suspended || any.is_removed || cs_replica_fills_log(w, g, k) ||
                 now->is_synchronous != designed->is_synchronous ||
                 now->is_automatic != designed->is_automatic) {
                 return false;

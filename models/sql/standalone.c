@@ -1,5 +1,6 @@
 /* An instance of SQL Server on a computer outside the cluster. Windows starts it; after a failure,
  * only a person, monitoring or a boot does (assumed). */
+#include "models/actions/defects.h"
 #include "models/infrastructure/monitoring.h"
 #include "models/sql/instance.h"
 #include "models/xprotect/computer.h"
@@ -27,11 +28,23 @@ void cs_standalone_set(struct cs_world *w, int instance, enum cs_process process
     cs_tell_news(w, CS_NEWS_INSTANCE | CS_NEWS_DATABASES);
 }
 
+bool cs_standalone_fails_to_start(struct cs_world *w, int instance)
+{
+    if (w->instances[instance].way != &cs_sql_standalone) {
+        return false;
+    }
+    const int slot = cs_instance_slot(w, w->instances[instance].computer);
+    const bool fails = cs_has_defect(w, slot, CS_DEFECT_START);
+    cs_start_has_failed(w, slot);
+    return fails;
+}
+
 void cs_standalone_boots(struct cs_world *w, int computer)
 {
     int instance = cs_instance_on(w, computer);
     if (instance != CS_NONE && w->instances[instance].way == &cs_sql_standalone) {
-        w->instance_runs[instance].ended = w->instance_runs[instance].hung = false;
+        w->instance_runs[instance].hung = false;
+        w->instance_runs[instance].ended = cs_standalone_fails_to_start(w, instance);
     }
 }
 

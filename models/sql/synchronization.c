@@ -200,6 +200,27 @@ static cs_time lag_that_fills(const struct cs_world *w, struct copy it)
                : scaled(CS_SECOND, megabytes * 1024, rate);
 }
 
+/* The lag at which an operator is alerted: half of the log is used (assumed, A68); CS_NEVER. */
+static cs_time lag_that_alarms(const struct cs_world *w, struct copy it)
+{
+    const cs_time full = lag_that_fills(w, it);
+    return full == CS_NEVER ? CS_NEVER : full / 2;
+}
+
+bool cs_replica_fills_log(const struct cs_world *w, int group, int replica)
+{
+    const struct cs_availability_run *run = &w->availability[group];
+    bool fills = false;
+    if (replica != run->last_primary && !run->replicas[replica].is_connected) {
+        CS_EACH_DATABASE(d, w, group)
+        {
+            const struct copy it = copy_of(w, d, replica);
+            fills = fills || lag_now(w, it) >= lag_that_alarms(w, it);
+        }
+    }
+    return fills;
+}
+
 static cs_time lost_by(const struct cs_world *w, struct copy it)
 {
     bool trails = it.replica != w->availability[it.group].last_primary &&
@@ -233,6 +254,14 @@ static bool is_fed(const struct cs_world *w, struct copy it)
            w->databases[it.database].state != CS_DB_RECOVERY_PENDING;
 }
 
+/* Whether a secondary's copy has every commit, and later commits will wait for it. */
+static bool is_in_step(const struct cs_world *w, struct copy it)
+{
+    return is_fed(w, it) && it.run->ahead == CS_NOT_AHEAD &&
+           cs_commits_synchronously(w, it.group, it.replica) &&
+           (it.run->is_ready || it.run->has_caught_up);
+}
+
 static enum cs_sync_state state_of(const struct cs_world *w, struct copy it)
 {
     if (it.replica == cs_primary_of(w, it.group)) {
@@ -245,10 +274,8 @@ static enum cs_sync_state state_of(const struct cs_world *w, struct copy it)
     if (it.run->ahead != CS_NOT_AHEAD) {
         return CS_SYNC_REVERTING;
     }
-    return cs_commits_synchronously(w, it.group, it.replica) &&
-                   (it.run->is_ready || it.run->has_caught_up)
-               ? CS_SYNC_SYNCHRONIZED
-               : CS_SYNC_SYNCHRONIZING;
+    const bool awaits_primary = w->databases[it.database].state == CS_DB_RECOVERING; /* A71 */
+    return is_in_step(w, it) && !awaits_primary ? CS_SYNC_SYNCHRONIZED : CS_SYNC_SYNCHRONIZING;
 }
 
 /* The primary commits alone only after it has told the cluster. It can't while a member that runs
@@ -363,7 +390,7 @@ static void look_at_access(struct cs_world *w, int g, uint32_t d)
     for (int k = 0; k < design_of(w, g)->n_replicas; k++) {
         struct copy it = copy_of(w, d, k);
         if (k != w->availability[g].last_primary) {
-            synchronized += it.run->state == CS_SYNC_SYNCHRONIZED;
+            synchronized += is_in_step(w, it);
             is_held |= !receives_log(w, it) && lag_now(w, it) >= lag_that_fills(w, it);
         }
     }
@@ -399,8 +426,9 @@ static void look_at_lag(struct cs_world *w, struct copy it)
                               LEAST_CATCH_UP +
                                   scaled(lag_now(w, it), log_rate(w, it.database), gain(w, it)));
     } else if (trend == CS_LAG_GROWS && lag_that_fills(w, it) != CS_NEVER) {
+        const cs_time lag = lag_now(w, it), alarm = lag_that_alarms(w, it);
         cs_availability_timer(w, it.number, CS_AG_ON_LOG_FULL,
-                              lag_that_fills(w, it) - lag_now(w, it));
+                              (lag < alarm ? alarm : lag_that_fills(w, it)) - lag);
     }
 }
 
@@ -526,15 +554,33 @@ void cs_synchronization_step_down(struct cs_world *w, int group, int replica)
     }
 }
 
+static bool remove_copy(struct cs_world *w, struct copy it, const char *fact)
+{
+    const bool was_joined = !it.run->is_removed;
+    if (was_joined) {
+        it.run->is_removed = true;
+        tell_flag(w, w->names.replica_database[it.number], "is_database_joined", false, fact);
+        set_ready(w, it, false);
+    }
+    return was_joined;
+}
+
+bool cs_synchronization_remove(struct cs_world *w, int group, int replica)
+{
+    bool had_any = false;
+    CS_EACH_DATABASE(d, w, group)
+    {
+        had_any |= remove_copy(w, copy_of(w, d, replica), "A68");
+    }
+    return had_any;
+}
+
 void cs_synchronization_replace(struct cs_world *w, uint32_t database)
 {
     const int g = w->design->sql.databases[database].group;
     for (int k = 0; g != CS_NONE && k < design_of(w, g)->n_replicas; k++) {
-        struct copy it = copy_of(w, database, k);
-        if (k != w->availability[g].last_primary && !it.run->is_removed) {
-            it.run->is_removed = true;
-            tell_flag(w, w->names.replica_database[it.number], "is_database_joined", false, "A62");
-            set_ready(w, it, false);
+        if (k != w->availability[g].last_primary) {
+            (void)remove_copy(w, copy_of(w, database, k), "A62");
         }
     }
 }

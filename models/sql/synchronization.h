@@ -29,6 +29,13 @@ bool cs_replica_is_ready(const struct cs_world *w, int group, int replica);
 /* The primary's working time whose commits the replica lacks, in its worst database (A36). */
 cs_time cs_replica_lag(const struct cs_world *w, int group, int replica);
 
+/* Whether it is absent, and has taken up so much of the primary's log that an operator acts (A68).
+ */
+bool cs_replica_fills_log(const struct cs_world *w, int group, int replica);
+
+/* Takes all databases of a secondary out of the group. Returns whether any was still in it. */
+bool cs_synchronization_remove(struct cs_world *w, int group, int replica);
+
 /* The replica becomes the primary by force: tells what is lost, and suspends the others (A32). */
 void cs_synchronization_force(struct cs_world *w, int group, int replica);
 

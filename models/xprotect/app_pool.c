@@ -1,6 +1,7 @@
 /* models/xprotect/app_pool.c: see app_pool.h. Each application has a pool of its own. */
 #include "models/xprotect/app_pool.h"
 
+#include "models/actions/defects.h"
 #include "models/xprotect/components.h"
 
 #include <string.h>
@@ -25,7 +26,8 @@ void cs_copy_crash(struct cs_world *w, int copy)
                   w->copies[copy].resource == CS_NONE;
     bool stays = run->stopped; /* somebody has stopped it in this instant */
     (void)cs_copy_stop(w, copy, "killed");
-    run->hung = false; /* at once: monitoring may look in this instant */
+    /* At once, because monitoring may look in this instant. */
+    cs_defect_set(w, cs_copy_slot(w, copy), CS_DEFECT_HANG, false);
     if (!hosted) {
         return;
     }

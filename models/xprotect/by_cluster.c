@@ -1,4 +1,5 @@
 /* The cluster as a supervisor: a component runs, and an address answers, where its resource is. */
+#include "models/actions/defects.h"
 #include "models/cluster/health.h"
 #include "models/cluster/names.h"
 #include "models/cluster/resource.h"
@@ -21,7 +22,11 @@ static bool wants(const struct cs_world *w, int copy)
 
 static bool hangs(const struct cs_world *w, int copy)
 {
-    return w->resources[w->copies[copy].resource].process == CS_PROC_HUNG && runs(w, copy);
+    const struct cs_copy *it = &w->copies[copy];
+    return (w->resources[it->resource].process == CS_PROC_HUNG ||
+            (w->g->n_unserving != 0 &&
+             cs_resource_has(w, it->resource, it->node, CS_DEFECT_BLOCK))) &&
+           runs(w, copy);
 }
 
 static void set_process(struct cs_world *w, int resource, enum cs_process process, const char *why)
@@ -46,7 +51,7 @@ static void started(struct cs_world *w, int copy)
     const struct cs_resource_run *resource = &w->resources[r];
     bool unseen = resource->place == machine && resource->state == CS_RES_ONLINE &&
                   resource->process == CS_PROC_KILLED;
-    if (unseen && cs_has(resource->start_broken, machine)) {
+    if (unseen && cs_resource_has(w, r, machine, CS_DEFECT_START)) {
         return; /* the start fails, and the next poll finds the service stopped */
     }
     if (unseen && cs_account_logs_on(w, w->design->resources[r].account, machine)) {

@@ -6,9 +6,7 @@
 /* An application of IIS needs the IIS of its machine, if the design has one there. */
 static bool wants(const struct cs_world *w, int copy)
 {
-    int iis = cs_component_of_type(w, CS_C_IIS);
-    bool is_hosted = (w->copies[copy].needs & CS_NEEDS_IIS) != 0 && iis != CS_NONE;
-    int host = is_hosted ? cs_copy_on(w, iis, cs_copy_machine(w, copy)) : CS_NONE;
+    int host = cs_copy_host(w, copy);
     return !w->copy_runs[copy].stopped && (host == CS_NONE || cs_copy_runs(w, host));
 }
 

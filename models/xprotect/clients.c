@@ -73,6 +73,9 @@ static enum lack enter(struct view *view)
 {
     const struct cs_world *w = view->w;
     int copy = own_copy(view);
+    if (cs_copy_is_stuck(w, copy)) {
+        return NOT_WORKING;
+    }
     int machine = cs_manager_at(w, w->copy_runs[copy].manager, cs_copy_machine(w, copy));
     int manager = cs_component_of_type(w, CS_C_MANAGEMENT_SERVER);
     if (machine == CS_NONE) {
@@ -151,7 +154,7 @@ static int own_machine(const struct cs_world *w, int component, int from)
 {
     for (int i = w->first_copy[component]; i < w->first_copy[component + 1]; i++) {
         int machine = cs_copy_machine(w, i);
-        if (cs_copy_runs(w, i) && is_reached(w, from, machine)) {
+        if (cs_copy_runs(w, i) && is_reached(w, from, machine) && !cs_copy_is_stuck(w, i)) {
             return machine;
         }
     }
@@ -167,7 +170,7 @@ static enum lack find_video(const struct cs_world *w, int component, int from, i
     enum lack why = cameras(w, component, *machine);
     int standby = cs_standby_of(w, component);
     int other = standby == CS_NONE ? CS_NONE : cs_copy_machine(w, standby);
-    if (other == CS_NONE || !is_reached(w, from, other) ||
+    if (other == CS_NONE || !is_reached(w, from, other) || cs_copy_is_stuck(w, standby) ||
         (from != CS_NONE && !w->copy_runs[standby].is_announced)) {
         return why;
     }
@@ -203,6 +206,9 @@ static enum lack video(struct view *view)
     const struct cs_world *w = view->w;
     if (!has_session(view)) {
         return LOGGED_OUT;
+    }
+    if (cs_copy_is_stuck(w, own_copy(view))) {
+        return NOT_WORKING;
     }
     int from = cs_copy_machine(w, own_copy(view));
     enum lack why = NOTHING;
@@ -268,6 +274,9 @@ static enum lack alarms(struct view *view)
     int events = cs_component_of_type(w, CS_C_EVENT_SERVER);
     if (!has_session(view)) {
         return LOGGED_OUT;
+    }
+    if (cs_copy_is_stuck(w, own_copy(view))) {
+        return NOT_WORKING;
     }
     return events == CS_NONE
                ? NOT_WORKING

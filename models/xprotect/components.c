@@ -4,6 +4,7 @@
  * here. */
 #include "models/xprotect/components.h"
 
+#include "models/actions/defects.h"
 #include "models/actions/standing.h"
 #include "models/cluster/names.h"
 #include "models/cluster/network.h"
@@ -272,8 +273,33 @@ static bool is_refused(const void *v, uint32_t c)
     const struct cs_world *w = v;
     int node = w->copies[c].node;
     bool identity = w->copies[c].type == CS_C_IDENTITY_PROVIDER;
-    return (identity && node != CS_NONE && !cs_identity_can_start(w, node)) ||
+    return cs_has_defect(w, cs_copy_slot(w, (int)c), CS_DEFECT_START) ||
+           (identity && node != CS_NONE && !cs_identity_can_start(w, node)) ||
            cannot_log_on(w, (int)c);
+}
+
+int cs_copy_host(const struct cs_world *w, int copy)
+{
+    const int iis = cs_component_of_type(w, CS_C_IIS);
+    return (needs_of(w, copy) & CS_NEEDS_IIS) != 0 && iis != CS_NONE
+               ? cs_copy_on(w, iis, cs_copy_machine(w, copy))
+               : CS_NONE;
+}
+
+bool cs_copy_is_stuck(const struct cs_world *w, int copy)
+{
+    if (w->copies[copy].resource != CS_NONE) {
+        const struct cs_supervisor *supervisor = cs_supervisor_of(w, copy);
+        if (supervisor->hangs != NULL && supervisor->hangs(w, copy)) {
+            return true;
+        }
+    }
+    if (w->g->n_unserving == 0) {
+        return false;
+    }
+    const int host = cs_copy_host(w, copy);
+    return cs_has_defect(w, cs_copy_slot(w, copy), CS_DEFECT_BLOCK | CS_DEFECT_HANG) ||
+           (host != CS_NONE && host != copy && cs_copy_is_stuck(w, host));
 }
 
 /* ---- What it needs ---- */
@@ -358,11 +384,7 @@ static bool has_needs(const void *v, uint32_t c)
     const struct cs_component *component = component_of(w, copy);
     unsigned needs = needs_of(w, copy);
     int machine = cs_copy_machine(w, copy);
-    if (!cs_machine_runs(w, machine) || w->copy_runs[copy].hung) { /* stands still */
-        return false;
-    }
-    const struct cs_supervisor *supervisor = cs_supervisor_of(w, copy);
-    if ((supervisor->hangs != NULL && supervisor->hangs(w, copy)) ||
+    if (!cs_machine_runs(w, machine) || cs_copy_is_stuck(w, copy) ||
         cs_copy_is_unregistered(w, copy)) {
         return false;
     }
@@ -430,7 +452,11 @@ cs_time cs_copy_next_start_time(const struct cs_world *w, int copy)
 static void begin_start(void *v, uint32_t c)
 {
     struct cs_world *w = v;
-    post(w, c, CS_COPY_ON_STARTED, draw(w, c, CS_T_START_TIME, &w->copy_runs[c].start));
+    const int slot = cs_copy_slot(w, (int)c);
+    w->slots[slot].has_failed = false;
+    if (!cs_has_defect(w, slot, CS_DEFECT_STALL)) {
+        post(w, c, CS_COPY_ON_STARTED, draw(w, c, CS_T_START_TIME, &w->copy_runs[c].start));
+    }
 }
 
 static void begin_work(void *v, uint32_t c)
@@ -448,6 +474,10 @@ static void say_why(void *v, uint32_t c)
 {
     struct cs_world *w = v;
     int node = w->copies[c].node;
+    if (cs_has_defect(w, cs_copy_slot(w, (int)c), CS_DEFECT_START)) {
+        cs_start_has_failed(w, cs_copy_slot(w, (int)c));
+        return;
+    }
     if (cannot_log_on(w, (int)c)) {
         cs_event_log(w, node, 7038, w->names.copy[c]);
         cs_event_log(w, node, 7000, w->names.copy[c]);
@@ -505,7 +535,10 @@ static void end_reconnect(void *v, uint32_t c)
 static void forget_timers(void *v, uint32_t c)
 {
     struct cs_world *w = v;
-    w->copy_runs[c].hung = w->copy_runs[c].is_configured = false;
+    w->copy_runs[c].is_configured = false;
+    if (w->g->n_unserving != 0) {
+        cs_defect_set(w, cs_copy_slot(w, (int)c), CS_DEFECT_HANG, false);
+    }
     for (uint8_t trigger = 0; trigger < CS_COPY_TRIGGERS; trigger++) {
         cs_unpost(&w->kernel, CS_CAST_COPY, c, trigger);
     }
@@ -781,9 +814,9 @@ void cs_copy_restart(struct cs_world *w, int copy)
     post(w, (uint32_t)copy, CS_COPY_ON_STOP, 0); /* looked at, it is started again */
 }
 
-void cs_copy_hang(struct cs_world *w, int copy)
+void cs_copy_changed(struct cs_world *w, int copy)
 {
-    w->copy_runs[copy].hung = true;
+    tell_others(w, copy);
     tell_component(w, w->copies[copy].component);
 }
 

@@ -10,6 +10,9 @@
 void cs_resource_noticed(struct cs_world *w, int resource);
 void cs_copy_noticed(struct cs_world *w, int copy, uint8_t before);
 
+/* The same when the copy has begun or ceased to serve, in whatever state. */
+void cs_copy_changed(struct cs_world *w, int copy);
+
 /* Something may have changed about the copy of w->only_recorder, or its computer. Returns whether
  * that concerns nothing else; false for CS_NONE. */
 bool cs_recorder_noticed(struct cs_world *w, int copy);
@@ -46,6 +49,10 @@ static inline bool cs_copy_works(const struct cs_world *w, int copy)
     return (state == CS_COPY_RUNNING || state == CS_COPY_STANDING_IN) &&
            cs_machine_runs(w, machine); /* which may have gone down at this instant */
 }
+/* The copy of IIS that hosts the copy; CS_NONE. */
+int cs_copy_host(const struct cs_world *w, int copy);
+/* Whether its process, or that of its host, hangs or serves nobody. */
+bool cs_copy_is_stuck(const struct cs_world *w, int copy);
 /* Its process is there: one that starts has one. */
 static inline bool cs_copy_is_up(const struct cs_world *w, int copy)
 {
@@ -57,7 +64,6 @@ static inline bool cs_copy_is_up(const struct cs_world *w, int copy)
 bool cs_copy_stop(struct cs_world *w, int copy, const char *why);
 bool cs_copy_start(struct cs_world *w, int copy);
 void cs_copy_restart(struct cs_world *w, int copy); /* stops, and starts again */
-void cs_copy_hang(struct cs_world *w, int copy);    /* until it stops */
 void cs_copy_install(struct cs_world *w, int copy);
 void cs_copy_remove(struct cs_world *w, int copy);
 /* The StartTime that its next start will draw, in microseconds. */

@@ -43,17 +43,17 @@ enum { CS_RAPID_FAIL_CRASHES = 5 }; /* rapidFailProtectionMaxCrashes of IIS (X95
 
 /* A copy of a component: on one node or computer (struct cs_copy). */
 struct cs_copy_run {
-    uint8_t state;      /* enum cs_component_states */
-    bool by_windows;    /* the Service Control Manager runs it, not the cluster */
-    bool stopped;       /* a person stopped it: Windows starts it again only when it boots */
-    bool hung;          /* its process does no work until it ends; never that of a resource */
-    bool removing;      /* is being uninstalled: removed once it has stopped */
-    bool was_down;      /* its machine was, as last looked at */
-    bool has_needs;     /* as last looked at */
-    bool away;          /* of a recording server's first copy: none of its copies answers */
-    bool is_configured; /* it has reached the Management Server since its start */
-    bool is_announced;  /* of a standby that records: clients have been given its address (X106) */
-    int32_t partner;    /* of that first copy: its standby; of a standby: that copy; CS_NONE */
+    uint8_t state;             /* enum cs_component_states */
+    bool by_windows;           /* the Service Control Manager runs it, not the cluster */
+    bool stopped;              /* a person stopped it: Windows starts it again only when it boots */
+    bool is_started_by_repair; /* and by nobody since: a Start-Service is needless, not wrong */
+    bool removing;             /* is being uninstalled: removed once it has stopped */
+    bool was_down;             /* its machine was, as last looked at */
+    bool has_needs;            /* as last looked at */
+    bool away;                 /* of a recording server's first copy: none of its copies answers */
+    bool is_configured;        /* it has reached the Management Server since its start */
+    bool is_announced; /* of a standby that records: clients have been given its address (X106) */
+    int32_t partner;   /* of that first copy: its standby; of a standby: that copy; CS_NONE */
     cs_time away_since;
     cs_time crashes[CS_RAPID_FAIL_CRASHES - 1]; /* of what IIS hosts: the last ones, a ring */
     uint32_t n_crashes;                         /* since its pool was last stopped */

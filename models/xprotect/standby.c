@@ -103,7 +103,8 @@ static bool can_take_over(const struct cs_world *w, int standby)
     }
     return (run->state == CS_COPY_RUNNING ||
             (run->state == CS_COPY_WAITING && run->is_configured)) &&
-           cs_machine_is_plugged_in(w, cs_copy_machine(w, standby));
+           cs_machine_is_plugged_in(w, cs_copy_machine(w, standby)) &&
+           !cs_copy_is_stuck(w, standby);
 }
 
 bool cs_standby_look(struct cs_world *w, int copy)

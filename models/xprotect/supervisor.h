@@ -16,7 +16,7 @@ struct cs_supervisor {
     bool (*runs)(const struct cs_world *w, int copy);
 
     /* The rest is NULL unless the supervisor keeps a state of the process. */
-    /* Whether that process hangs. */
+    /* Whether that process hangs, or serves nobody. */
     bool (*hangs)(const struct cs_world *w, int copy);
     /* Somebody has stopped or started the copy's Windows service behind the supervisor's back. */
     void (*stopped)(struct cs_world *w, int copy, const char *why);

@@ -323,14 +323,20 @@ static void resource_state(struct cs_observed *world, const struct cs_record *re
     }
 }
 
-/* No restart plugs in a cable, or makes the DNS server accept an update (facts 1.6.d). */
+/* No restart plugs in a cable, or makes the DNS server accept an update (facts 1.6.d). The faults
+ * of 5.7.i and 5.7.j stay with their machines, and have a record of their end. */
 static bool outlasts_a_restart(const struct cs_record *fault)
 {
     return cs_same_text(fault->what, "PullCable") || cs_same_text(fault->what, "RefuseDnsUpdate") ||
            cs_is_verb(fault->what, CS_V_FAIL_VIDEO_STORAGE) ||
            cs_is_verb(fault->what, CS_V_REMOVE_LOGIN) ||
            cs_is_verb(fault->what, CS_V_BLOCK_ENDPOINT) ||
-           cs_is_verb(fault->what, CS_V_FAIL_REPLICA_DISK);
+           cs_is_verb(fault->what, CS_V_FAIL_REPLICA_DISK) ||
+           cs_is_verb(fault->what, CS_V_BLOCK_SERVICE) ||
+           cs_is_verb(fault->what, CS_V_BREAK_CLUSTER_SERVICE) ||
+           (!cs_ow_is_a(fault->subject, "resource/") &&
+            (cs_is_verb(fault->what, CS_V_BREAK_SERVICE) ||
+             cs_is_verb(fault->what, CS_V_STALL_SERVICE)));
 }
 
 void cs_told_mended(struct cs_observed *world, struct cs_ow_ref who, enum cs_ow_type type)
@@ -613,6 +619,13 @@ static void fault(struct cs_observed *world, const struct cs_record *record)
     world->nodes_dirty = true;
 }
 
+bool cs_told_ends_by_restart(const struct cs_record *record)
+{
+    return record->kind == CS_KIND_REPAIR && record->to != NULL &&
+           (cs_is_verb(record->what, CS_V_REPAIR_SERVICE) ||
+            cs_is_verb(record->what, CS_V_REPAIR_CLUSTER_SERVICE));
+}
+
 /* Whether what mends one fault of a thing leaves another: who plugs in a cable unblocks nothing. */
 static bool mends_another(const struct cs_record *fault, const struct cs_record *repair)
 {
@@ -638,8 +651,15 @@ static bool mends_another(const struct cs_record *fault, const struct cs_record 
         {"SplitPair", "MendPair"},
         {"BreakPairStart", "RepairPairStart"},
     };
-    if (cs_same_text(repair->what, "Thaw")) {
+    if (cs_same_text(repair->what, "Thaw") ||
+        (cs_is_verb(repair->what, CS_V_REPAIR_SERVICE) && cs_told_is_consequence(repair))) {
         return outlasts_a_restart(fault);
+    }
+    if (cs_told_ends_by_restart(repair)) {
+        return fault->to == NULL || !cs_same_text(fault->what, repair->to);
+    }
+    if (cs_is_verb(repair->what, CS_V_REPAIR_CLUSTER_SERVICE)) {
+        return !cs_is_verb(fault->what, CS_V_BREAK_CLUSTER_SERVICE);
     }
     for (size_t i = 0; i < CS_LEN(pairs); i++) {
         if (cs_same_text(repair->what, pairs[i][1])) {

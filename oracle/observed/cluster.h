@@ -487,6 +487,9 @@ void *cs_told_grown(struct cs_observed *world, void *array, int used, int *room,
 /* Forgets the faults of a thing of this type that a restart ends: it runs again. */
 void cs_told_mended(struct cs_observed *world, struct cs_ow_ref who, enum cs_ow_type type);
 
+/* Whether the record is the end of a fault with "untilRestart". Its `to` is that fault's verb. */
+bool cs_told_ends_by_restart(const struct cs_record *record);
+
 /* A world without anything, for a trace. */
 struct cs_observed *cs_told_new(struct cs_arena *arena, const struct cs_trace *trace);
 

@@ -191,6 +191,8 @@ static void set(struct cs_observed *world, const struct cs_record *record)
         }
     } else if (world->subject.type == CS_OW_TARGET && cs_same_text(what, "SwitchTime")) {
         all->switch_time = cs_told_range(world, record);
+    } else if (world->subject.type == CS_OW_TARGET && cs_same_text(what, "StartTime")) {
+        all->start_time = cs_told_range(world, record);
     } else if (world->subject.type == CS_OW_TARGET && cs_same_text(what, "ResyncTime")) {
         all->resync_time = cs_told_range(world, record);
     } else if (world->subject.type == CS_OW_TARGET && cs_same_text(what, "WitnessLoss")) {

@@ -76,7 +76,7 @@ struct cs_ow_infrastructure {
     bool goes_on;        /* the mirror's WitnessLoss is Continue */
     bool monitored, alerts;
     struct cs_ow_range restart_time, move_back_time, switch_time, resync_time, detection_time,
-        response_time;
+        response_time, start_time;
     int subject, source; /* of the present record: its subject, and the `from` of a consequence */
 };
 

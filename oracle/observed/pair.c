@@ -224,6 +224,25 @@ static void follow_node(struct cs_observed *world, const struct cs_record *recor
     }
 }
 
+/* Whether the node's SQL Server or Management Server can't be started, so its start fails (M33). */
+static bool has_broken_service(const struct cs_observed *world, int node)
+{
+    for (const struct cs_ow_fault *it = world->faults; it < world->faults + world->fault_count;
+         it++) {
+        const bool is_sql = it->subject.type == CS_OW_INSTANCE;
+        const bool is_needed = is_sql ? it->subject.index == world->pair->instance
+                                      : it->subject.type == CS_OW_COPY &&
+                                            cs_told_is_a(world,
+                                                         world->copies[it->subject.index].component,
+                                                         CS_OWT_MANAGEMENT_SERVER);
+        const int at = cs_told_pair_node(world, is_sql ? it->object : it->subject);
+        if (is_needed && at == node && cs_is_verb(it->record->what, CS_V_BREAK_SERVICE)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* An action, fault or repair that names one node, or with -1 none. */
 static void follow_verb(struct cs_observed *world, const struct cs_record *record, int node)
 {
@@ -241,12 +260,15 @@ static void follow_verb(struct cs_observed *world, const struct cs_record *recor
                              !cs_told_refused(world, record);
         } else if (cs_is_verb(verb, CS_V_BREAK_PAIR_START) ||
                    cs_is_verb(verb, CS_V_REPAIR_PAIR_START)) {
-            it->cannot_start = is_fault;
+            it->is_broken = is_fault;
         } else if (cs_is_verb(verb, CS_V_SPLIT_PAIR) || cs_is_verb(verb, CS_V_MEND_PAIR)) {
             pair->is_split = is_fault;
         } else if (cs_is_verb(verb, CS_V_FAIL_REPLICATION) && it->state == CS_OWS_PRIM) {
             pair->not_replicating = i;
         }
+    }
+    for (int i = 0; i < 2; i++) {
+        pair->nodes[i].cannot_start = pair->nodes[i].is_broken || has_broken_service(world, i);
     }
 }
 

@@ -37,7 +37,8 @@ struct cs_ow_pair_node {
     cs_time alone_since;  /* first ALONE since its data was last synchronized; -1: not */
     bool is_forced;       /* a person forced its start, and it is still WAIT or ALONE by that */
     bool has_crashed;     /* it lost its computer, and has not been synchronized since */
-    bool cannot_start;    /* BreakPairStart is in force */
+    bool is_broken;       /* BreakPairStart is in force */
+    bool cannot_start;    /* the same, or BreakService of its SQL Server or Management Server */
 };
 
 struct cs_ow_pair {

@@ -147,8 +147,36 @@ static cs_time most_of(struct cs_observed *world, const char *text)
                : 0;
 }
 
+/* Those of "mixture(0.5 uniform(1s, 2s), 0.5 uniform(5s, 9s))". */
+static void bounds_of_mixture(struct cs_observed *world, const char *text, cs_time *least,
+                              cs_time *most)
+{
+    *least = CS_TIME_MAX;
+    *most = 0;
+    for (const char *weight = strchr(text, '('); weight != NULL;) {
+        const char *part = strchr(weight + strspn(weight, "(, "), ' ');
+        const char *end = part == NULL ? NULL : strchr(part, ')');
+        cs_time from = 0, to = 0;
+        if (end != NULL) {
+            cs_software_bounds(world, cs_arena_text(world->arena, part + 1, (size_t)(end - part)),
+                               &from, &to);
+        }
+        if (to == 0) {
+            *least = *most = 0;
+            return;
+        }
+        *least = from < *least ? from : *least;
+        *most = to > *most ? to : *most;
+        weight = end[1] == ',' ? end + 1 : NULL;
+    }
+}
+
 void cs_software_bounds(struct cs_observed *world, const char *text, cs_time *least, cs_time *most)
 {
+    if (strncmp(text, "mixture(", strlen("mixture(")) == 0) {
+        bounds_of_mixture(world, text, least, most);
+        return;
+    }
     const char *open = strchr(text, '(');
     const char *first = open == NULL ? text : open + 1;
     bool bounded = open == NULL || strncmp(text, "uniform(", strlen("uniform(")) == 0 ||
@@ -455,6 +483,14 @@ static bool has_open_database(const struct cs_observed *world, int instance)
     return false;
 }
 
+/* Whether the process of an instance outside the cluster has ended or hangs. */
+static bool has_stopped(const struct cs_observed *world, int instance)
+{
+    const struct cs_ow_ref it = {CS_OW_INSTANCE, instance};
+    return cs_told_fault(world, (struct cs_faults){.thing = it, .what = "KillService"}) != NULL ||
+           cs_told_fault(world, (struct cs_faults){.thing = it, .what = "HangService"}) != NULL;
+}
+
 static bool instance_works(const struct cs_observed *world, int instance)
 {
     if (instance < 0) {
@@ -468,12 +504,11 @@ static bool instance_works(const struct cs_observed *world, int instance)
         return cs_told_engine_works(world, it->node);
     }
     if (cs_told_pair_mirrors(world, instance)) {
-        struct cs_faults own = {.thing = {CS_OW_INSTANCE, instance}};
-        return has_open_database(world, instance) && cs_told_fault(world, own) == NULL;
+        return has_open_database(world, instance) && !has_stopped(world, instance);
     }
     return it->computer < 0 ||
            (cs_told_machine_runs(world, (struct cs_ow_ref){CS_OW_COMPUTER, it->computer}) &&
-            cs_told_fault(world, (struct cs_faults){.thing = {CS_OW_INSTANCE, instance}}) == NULL);
+            !has_stopped(world, instance));
 }
 
 /* Whether one of these computers runs, or there are none. */

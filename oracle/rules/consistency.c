@@ -137,7 +137,8 @@ static bool demands(const struct pair *pair, const struct cs_record *record)
 static bool is_done_to(const struct cs_record *deed, const struct cs_record *action)
 {
     bool is_of_instance = begins(deed->subject, "engine/") && deed->object != NULL;
-    if (same_thing(is_of_instance ? deed->object : deed->subject, action->object)) {
+    if (same_thing(is_of_instance ? deed->object : deed->subject, action->object) ||
+        (begins(deed->subject, "service/") && begins(action->object, "cluster/"))) {
         return true;
     }
     const char *copy = strchr(deed->subject, '/');
@@ -293,10 +294,17 @@ static const struct pair deeds[] = {
      "the password is not Expired at that time"},
 };
 
-/* What happens without an action: a start fails by chance (StartFails), and the check before a disk
- * comes online repairs its volume. */
+/* What happens without an action: a start fails by chance (StartFails), the check before a disk
+ * comes online repairs its volume, and a restart ends a fault that was to last until then. */
 static bool is_by_itself(const struct cs_observed *world, const struct cs_record *record)
 {
+    for (const struct cs_record *at = record;
+         cs_told_ends_by_restart(record) && at-- > world->trace->records;) {
+        if (at->kind == CS_KIND_FAULT && at->to != NULL && cs_same_text(at->what, record->to) &&
+            cs_same_text(at->subject, record->subject)) {
+            return true;
+        }
+    }
     const struct cs_record *cause = cs_trace_find(world->trace, record->cause);
     struct cs_ow_ref by = cause == NULL ? (struct cs_ow_ref){CS_OW_OTHER, -1}
                                         : cs_told_find(world, cause->subject);

@@ -81,10 +81,18 @@ static bool is_supplied(const struct cs_observed *world, int part)
             cs_told_has_datastore(world, all->parts[part].in));
 }
 
+/* Whether the part is an array that needs time to start. */
+static bool starts_slowly(const struct cs_observed *world, int part)
+{
+    const struct cs_ow_infrastructure *all = world->infrastructure;
+    return all->start_time.most > 0 &&
+           (all->parts[part].kind == CS_PART_STORAGE || all->parts[part].kind == CS_PART_ARRAY);
+}
+
 static void due_return(struct cs_case *of, const struct cs_duty *duty)
 {
     const struct cs_ow_part *it = &of->world->infrastructure->parts[duty->who];
-    if (!is_supplied(of->world, duty->who)) {
+    if (!is_supplied(of->world, duty->who) || starts_slowly(of->world, duty->who)) {
         return;
     }
     if (cs_told_part_down(of->world, duty->who) && it->by_supply) {
@@ -93,6 +101,53 @@ static void due_return(struct cs_case *of, const struct cs_duty *duty)
                        it->subject, cs_case_clock(of, duty->due));
     } else {
         cs_case_kept(of, duty->seq);
+    }
+}
+
+/* ---- INFRA-COLD-START ---- */
+
+static void see_cold_start(struct cs_case *of, const struct cs_record *record)
+{
+    const struct cs_observed *world = of->world;
+    const struct cs_ow_infrastructure *all = world->infrastructure;
+    for (int part = 0; all != NULL && part < all->count; part++) {
+        if (!starts_slowly(world, part)) {
+            continue;
+        }
+        bool *was_dark = cs_case_cell(of, of->memory, part, sizeof *was_dark);
+        const bool is_dark = cs_told_powerless(world, part) >= 0;
+        struct cs_duty *duty = cs_duty_find(of, part, 0);
+        if (is_dark) {
+            cs_duty_drop(of, duty);
+        } else if (*was_dark) {
+            const cs_time most = all->start_time.most;
+            const bool has_end = most < CS_TIME_MAX - record->t_us;
+            cs_duty_open(of, (struct cs_duty){.who = part,
+                                              .since = record->t_us,
+                                              .due = has_end ? record->t_us + most : CS_TIME_MAX,
+                                              .seq = record->seq});
+        } else if (duty != NULL && part == all->subject && record->kind == CS_KIND_REPAIR) {
+            if (record->t_us < duty->since + all->start_time.least) {
+                cs_case_broken(
+                    of, record->seq, record->t_us,
+                    "%s is back at %s, only %s after its power; StartTime is at least %s",
+                    record->subject, cs_case_clock(of, record->t_us),
+                    cs_case_span(of, record->t_us - duty->since),
+                    cs_case_span(of, all->start_time.least));
+            }
+            cs_duty_kept(of, duty);
+        }
+        *was_dark = is_dark;
+    }
+}
+
+static void due_cold_start(struct cs_case *of, const struct cs_duty *duty)
+{
+    const struct cs_ow_part *it = &of->world->infrastructure->parts[duty->who];
+    if (is_supplied(of->world, duty->who) && cs_told_part_down(of->world, duty->who) &&
+        it->by_supply) {
+        cs_case_broken(of, duty->seq, duty->due, "%s has had power since %s, but is down at %s",
+                       it->subject, cs_case_clock(of, duty->since), cs_case_clock(of, duty->due));
     }
 }
 
@@ -214,11 +269,19 @@ const struct cs_rule_code cs_rules_fault_domains[] = {
     {{"INFRA-DOMAIN-REPAIR", "Power returns to what its loss switched off, and to nothing else",
       "infrastructure F3 (assumed), F4 (I)", "a fault domain is repaired",
       "at that instant each part in it returns that has power, its datastore, and no fault of its "
-      "own",
+      "own. An array has to start first",
       "such a part stays down, or one returns that had failed or was switched off"},
      .kinds = CS_SEES(REPAIR),
      .see = see_return,
      .due = due_return},
+    {{"INFRA-COLD-START", "An array serves only after it has started",
+      "infrastructure F56 (assumed)", "power returns to an array",
+      "unless it has a fault of its own, it is back after StartTime",
+      "it is back earlier, later or never"},
+     .kinds = CS_SEES(FAULT) | CS_SEES(REPAIR),
+     .memory = sizeof(struct cs_cells),
+     .see = see_cold_start,
+     .due = due_cold_start},
     {{"SAFE-CONSEQUENCE", "A fault or repair without an action follows from the infrastructure",
       "docs/specification/trace-records.md; infrastructure F2, F4, F21, F36",
       "a fault or repair names what brought it about",

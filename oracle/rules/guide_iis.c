@@ -1,5 +1,6 @@
 /* oracle/rules/guide_iis.c: applications that IIS hosts: their crashes, and tokens without the
  * Identity Provider. */
+#include "oracle/observed/infrastructure.h"
 #include "oracle/rules/guide_common.h"
 
 /* ---- GUIDE-P17-WORKER ---- */
@@ -38,7 +39,8 @@ static void crash(struct cs_case *of, const struct cs_record *record)
     bool stops = crashes->count >= MAX_CRASHES &&
                  record->t_us - crashes->at[crashes->count % MAX_CRASHES] <= 5 * CS_MINUTE;
     crashes->count = stops ? 0 : crashes->count;
-    if (!cs_told_crowded(of->world)) {
+    const bool is_restarted = cs_told_is_consequence(record); /* by monitoring, whatever IIS does */
+    if (!cs_told_crowded(of->world) && !is_restarted) {
         cs_duty_open(of, (struct cs_duty){.who = copy,
                                           .since = record->t_us,
                                           .due = record->t_us + (stops ? CS_HOUR : CS_SECOND),
@@ -56,7 +58,7 @@ static void see_worker(struct cs_case *of, const struct cs_record *record)
     }
     const struct cs_ow_copy *copy = &world->copies[world->subject.index];
     if (record->kind == CS_KIND_FAULT) {
-        if (is_hosted(world, copy)) {
+        if (is_hosted(world, copy) && cs_same_text(record->what, "KillComponent")) {
             crash(of, record);
         }
         return;

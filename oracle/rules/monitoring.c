@@ -10,6 +10,7 @@ enum { DETECTED, ENDED }; /* what a duty waits for */
 
 struct hang {
     cs_time since, detected; /* 1 + the time; 0: it doesn't hang, or that is not known yet */
+    cs_time blocked; /* the same for the first BlockService, which outlasts restarts and moves */
 };
 
 struct hangs {
@@ -68,7 +69,11 @@ static void see_detection(struct cs_case *of, const struct cs_record *record)
         return;
     }
     struct hang *hang = hang_of(of, who);
-    check_time(of, record, "detects a hung service", hang->since, all->detection_time.least);
+    check_time(of, record, "detects a hung service",
+               hang->blocked != 0 && (hang->since == 0 || hang->blocked < hang->since)
+                   ? hang->blocked
+                   : hang->since,
+               all->detection_time.least);
     hang->detected = record->t_us + 1;
     await(of, record, who, ENDED, response_time(all).most);
 }
@@ -113,6 +118,10 @@ static void see_hang(struct cs_case *of, const struct cs_record *record)
         }
         return;
     }
+    if (record->kind == CS_KIND_FAULT && cs_same_text(record->what, "BlockService")) {
+        hang->blocked = hang->blocked == 0 ? record->t_us + 1 : hang->blocked;
+        return;
+    }
     if (record->kind == CS_KIND_FAULT && cs_ow_is_a(record->from, "monitor/")) {
         check_time(of, record, "ends a service", hang->detected, response_time(all).least);
     }
@@ -122,7 +131,7 @@ static void see_hang(struct cs_case *of, const struct cs_record *record)
     if (kind_of(who) == COPY || cs_same_text(record->what, "KillService") ||
         cs_same_text(record->what, "RepairService") ||
         (record->kind == CS_KIND_WORK && of->world->to == CS_OWS_WORKING)) {
-        *hang = (struct hang){0};
+        *hang = (struct hang){.blocked = hang->blocked};
     }
     if (record->kind != CS_KIND_WORK || of->world->to == CS_OWS_WORKING) {
         cs_duty_drop(of, cs_duty_find(of, who.index, kind_of(who)));

@@ -1,5 +1,6 @@
 /* oracle/rules/synchronization.c: availability groups: the secondary databases, and what their
  * absence does to the primary. */
+#include "oracle/observed/infrastructure.h"
 #include "oracle/observed/replicas.h"
 #include "oracle/observed/software.h"
 #include "oracle/rules/rule.h"
@@ -58,6 +59,9 @@ static const char *objection(const struct secondary *it)
 {
     if (it->copy->state != CS_OWS_NOT_SYNCHRONIZING && is_held_back(it)) {
         return "it is suspended or not joined";
+    }
+    if (it->copy->state == CS_OWS_SYNCHRONIZED && it->database->state == CS_OWS_DB_RECOVERING) {
+        return "the primary database is still in recovery";
     }
     bool is_ahead = it->copy->state == CS_OWS_SYNCHRONIZED && !is_synchronous(it);
     return is_ahead ? "commit is asynchronous" : NULL;
@@ -262,7 +266,8 @@ static void settle_required(struct cs_case *of)
     CS_EACH_THING(own, world, REPLICA_DATABASE)
     {
         const struct cs_ow_thing *replica = cs_told_replica_of(world, own);
-        if (replica == NULL || replica->state != CS_OWS_PRIMARY) {
+        if (replica == NULL || replica->state != CS_OWS_PRIMARY ||
+            world->databases[own->with.index].state == CS_OWS_DB_RECOVERING) {
             continue;
         }
         int64_t synchronized = 0;
@@ -314,13 +319,53 @@ static void see_log(struct cs_case *of, const struct cs_record *record)
         record->subject, cs_case_clock(of, record->t_us));
 }
 
+/* ---- AG-A68-REMOVE ---- */
+
+static void see_removal(struct cs_case *of, const struct cs_record *record)
+{
+    const struct cs_observed *world = of->world;
+    if (!cs_same_text(record->what, "Remove-SqlAvailabilityReplica")) {
+        return;
+    }
+    /* With a role as its object, the action's options name the node. */
+    const bool names_role = world->object.type == CS_OW_GROUP;
+    struct secondary it;
+    CS_EACH_THING(copy, world, REPLICA_DATABASE)
+    {
+        if (!find_secondary(world, copy, &it) || !is_served(&it)) {
+            continue;
+        }
+        const char *node = cs_ow_name(world->nodes[it.replica->with.index].name);
+        if (names_role
+                ? it.resource->group == world->object.index && cs_ow_is_a(record->to, "for ") &&
+                      cs_same_text(record->to + sizeof "for", node)
+                : it.replica->with.index == world->object.index) {
+            cs_duty_now(of, record, it.number, 0);
+        }
+    }
+}
+
+static void due_removal(struct cs_case *of, const struct cs_duty *duty)
+{
+    const struct cs_ow_thing *copy = &of->world->things[CS_OW_REPLICA_DATABASE][duty->who];
+    if ((copy->marks & (CS_OW_REMOVED | CS_OW_READY)) == CS_OW_REMOVED ||
+        cs_told_crowded(of->world)) {
+        cs_case_kept(of, duty->seq);
+    } else {
+        cs_case_broken(of, duty->seq, duty->due,
+                       "%s is still joined or failover ready at %s, after its replica was removed",
+                       copy->name, cs_case_clock(of, duty->due));
+    }
+}
+
 const struct cs_rule_code cs_rules_synchronization[] = {
     {{"AG-A7-STATES", "A secondary database receives log whenever it can",
-      "availability-facts A7, A10, A27, A32; the limit of 10 min is assumed",
+      "availability-facts A7, A10, A27, A32, A71; the limit of 10 min is assumed",
       "a group has a primary",
-      "a secondary database that is suspended or not joined is NOT SYNCHRONIZING, and one with "
-      "asynchronous commit is never SYNCHRONIZED. Without any fault, the others receive log within "
-      "10 min",
+      "a secondary database that is suspended or not joined is NOT SYNCHRONIZING. None is "
+      "SYNCHRONIZED with asynchronous commit, or while the primary database is in recovery. "
+      "Without "
+      "any fault, the others receive log within 10 min",
       "it is in another state"},
      .settle = settle_states,
      .due = due_states},
@@ -345,7 +390,7 @@ const struct cs_rule_code cs_rules_synchronization[] = {
      .settle = settle_endpoint,
      .due = due_endpoint},
     {{"AG-A14-REQUIRED", "A database without its required secondaries refuses access",
-      "availability-facts A14", "a group has a primary",
+      "availability-facts A14", "a group has a primary, whose database is not in recovery",
       "a database refuses access (error 988) exactly while it has fewer synchronized secondaries "
       "than REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT",
       "it commits alone, or refuses without that reason"},
@@ -356,5 +401,12 @@ const struct cs_rule_code cs_rules_synchronization[] = {
       "nothing holds the log"},
      .kinds = CS_SEES(SET),
      .see = see_log},
+    {{"AG-A68-REMOVE", "The primary can remove a replica that is absent", "availability-facts A68",
+      "a secondary replica is removed while the primary serves",
+      "its databases are neither joined nor failover ready, whether or not its node runs",
+      "the primary still counts on one of them"},
+     .kinds = CS_SEES(ACTION),
+     .see = see_removal,
+     .due = due_removal},
 };
 const size_t cs_rules_synchronization_count = CS_LEN(cs_rules_synchronization);

@@ -157,13 +157,15 @@ static cs_time time_of(const char *text)
     return -1;
 }
 
-/* "0:30–2:00" of "StartTime triangular(30s, 1m, 2m) (assumed …)"; "" without a range. */
+/* "0:30–2:00" of "StartTime triangular(30s, 1m, 2m) (assumed …)"; "" without a range. The
+ * parts of an assumed mixture are in rising order. */
 static const char *range_of(const struct cs_document *document, const char *basis)
 {
     static const char *const kinds[] = {"triangular(", "uniform("};
     for (size_t i = 0; i < CS_LEN(kinds); i++) {
         const char *from = strstr(basis, kinds[i]);
-        const char *end = from == NULL ? NULL : strchr(from, ')');
+        const char *last = strstr(basis, "mixture(") == NULL ? NULL : strstr(basis, "))");
+        const char *end = from == NULL ? NULL : last != NULL ? last : strchr(from, ')');
         const char *to = end;
         while (to != NULL && to > from && to[-1] != ' ') {
             to--;

@@ -21,7 +21,7 @@ static const char *options_of(const struct cs_story *story, const struct cs_reco
 
 /* What stands in the holes of sentences for actions. */
 struct details {
-    struct cs_hole holes[16];
+    struct cs_hole holes[18];
     char texts[4][128];
 };
 
@@ -52,6 +52,7 @@ static void find_details(struct details *details, const char *what, const char *
 {
     const char *equals = options == NULL ? NULL : strchr(options, '=');
     bool is_forced = options != NULL && strstr(options, "allowDataLoss") != NULL;
+    bool is_unpowered = options != NULL && strstr(options, "powerLoss") != NULL;
     bool is_sql = cs_is_part(what, CS_PT_INSTANCE) || cs_is_part(what, CS_PT_ENGINE);
     enum { NODE, TO, PROPERTY, PERCENT };
     *details = (struct details){
@@ -67,7 +68,9 @@ static void find_details(struct details *details, const char *what, const char *
                   {"sql", is_sql ? "" : NULL},
                   {"database", cs_is_part(what, CS_PT_DATABASE) ? "" : NULL},
                   {"allowDataLoss", is_forced ? "" : NULL},
+                  {"powerLoss", is_unpowered ? "" : NULL},
                   {"modes", options},
+                  {"once", NULL},
                   {"volume", NULL},
                   {"pool", NULL},
                   {"other", NULL}}};
@@ -119,7 +122,11 @@ static const char *find_deed(const struct cs_story *story, const struct cs_recor
         cs_story_who(story, what, &who);
         details->holes[0].text = cs_text_keep(story->arena, &who);
     }
-    enum { VOLUME = CS_LEN(details->holes) - 3, POOL, OTHER };
+    enum { ONCE = CS_LEN(details->holes) - 4, VOLUME, POOL, OTHER };
+    const bool is_temporary = record->to != NULL &&
+                              (record->kind == CS_KIND_REPAIR ||
+                               strstr(record->to, cs_members[CS_M_UNTIL_RESTART].name) != NULL);
+    details->holes[ONCE].text = is_temporary ? "" : NULL;
     details->holes[VOLUME].text = cs_story_failure_type(story, record) == CS_AFTER_STORAGE ? ""
                                                                                            : NULL;
     details->holes[POOL].text = is_web_application(story, what) ? "" : NULL;

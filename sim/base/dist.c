@@ -226,6 +226,19 @@ bool cs_dist_has_mean(const struct cs_dist *dist)
     return mean_of(dist) <= (double)CS_TIME_MAX;
 }
 
+cs_time cs_dist_least(const struct cs_dist *dist)
+{
+    cs_time least = CS_TIME_MAX;
+    for (int i = 0; dist->family == CS_DIST_MIXTURE && i < dist->count; i++) {
+        const cs_time part = cs_dist_least(&dist->parts[i].dist);
+        least = part < least ? part : least;
+    }
+    return dist->family == CS_DIST_MIXTURE     ? least
+           : dist->family == CS_DIST_EMPIRICAL ? dist->values[0]
+           : cs_dist_most(dist) == CS_NEVER    ? 0
+                                               : dist->a;
+}
+
 cs_time cs_dist_most(const struct cs_dist *dist)
 {
     cs_time most = 0;

@@ -33,10 +33,25 @@ struct cs_dist {
     const struct cs_dist_part *parts;
 };
 
-/* Initialises a distribution of a table that gives its times in milliseconds. */
-#define CS_DIST_IN_MS(name, first, second, third)                                                  \
+/* Initialises a distribution of a static table that gives its times in milliseconds. Besides the
+ * families, `name` may be MOSTLY_QUICK: three times in four from `first` to four times `second`,
+ * and else from `second` to `third`. */
+#define CS_DIST_IN_MS(name, first, second, third) CS_DIST_IN_MS_##name(first, second, third)
+
+#define CS_DIST_OF(name, first, second, third)                                                     \
     {                                                                                              \
         .family = CS_DIST_##name, .a = (first)*CS_MS, .b = (second)*CS_MS, .c = (third)*CS_MS      \
+    }
+#define CS_DIST_IN_MS_CONSTANT(...)   CS_DIST_OF(CONSTANT, __VA_ARGS__)
+#define CS_DIST_IN_MS_UNIFORM(...)    CS_DIST_OF(UNIFORM, __VA_ARGS__)
+#define CS_DIST_IN_MS_TRIANGULAR(...) CS_DIST_OF(TRIANGULAR, __VA_ARGS__)
+#define CS_DIST_IN_MS_MOSTLY_QUICK(first, second, third)                                           \
+    {                                                                                              \
+        .family = CS_DIST_MIXTURE, .count = 2, .parts = (const struct cs_dist_part[])              \
+        {                                                                                          \
+            {750000, CS_DIST_OF(TRIANGULAR, first, second, 4 * (second))},                         \
+                {250000, CS_DIST_OF(TRIANGULAR, second, 4 * (second), third)},                     \
+        }                                                                                          \
     }
 
 struct cs_dist_part {
@@ -66,6 +81,9 @@ cs_time cs_dist_mean(const struct cs_dist *dist);
 
 /* Whether the mean is a time that a run could last: at most CS_TIME_MAX. */
 bool cs_dist_has_mean(const struct cs_dist *dist);
+
+/* The shortest time that it can take. */
+cs_time cs_dist_least(const struct cs_dist *dist);
 
 /* The longest time that it can take; CS_NEVER when there is none. */
 cs_time cs_dist_most(const struct cs_dist *dist);

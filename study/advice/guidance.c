@@ -192,10 +192,17 @@ static bool update_was_faulty(struct incident *it)
     return true;
 }
 
+/* A mirror beside it would lose its power, too. */
+static bool storage_has_failed(struct incident *it)
+{
+    const struct cs_action_spec *fault = cause(it, CS_V_FAIL_STORAGE);
+    return fault != NULL && !cs_unpowers_storage(fault);
+}
+
 static bool lost_storage(struct incident *it)
 {
     return shares_data(it->design) && !it->design->infrastructure.mirror.present &&
-           cause(it, CS_V_FAIL_STORAGE) != NULL;
+           storage_has_failed(it);
 }
 
 /* A mirror copies what is wrong with a disk or the storage. */
@@ -204,7 +211,7 @@ static bool lost_both_copies(struct incident *it)
     const struct cs_action_spec *fault = cause(it, CS_V_FAIL_DISK);
     return it->design->infrastructure.mirror.present && shares_data(it->design) &&
            ((fault != NULL && fault->disk != cs_disk_of_witness(it->design)) ||
-            cause(it, CS_V_FAIL_STORAGE) != NULL);
+            storage_has_failed(it));
 }
 
 static bool password_expired(struct incident *it)
@@ -468,6 +475,12 @@ static bool lost_quorum(const struct incident *it)
     return obstacle(it, CS_B_QUORUM) != NULL;
 }
 
+static bool was_up_before_storage(struct incident *it)
+{
+    return obstacle(it, CS_B_COLD_START) != NULL && obstacle(it, CS_B_RETRY) != NULL &&
+           lost_quorum(it);
+}
+
 static bool lost_power_together(struct incident *it)
 {
     size_t machines = 0;
@@ -541,7 +554,10 @@ static bool ran_out_of_nodes(struct incident *it)
 static bool name_resource(struct incident *it, enum cs_verb_id verb)
 {
     const struct cs_action_spec *fault = cause(it, verb);
-    it->words.name = fault == NULL ? NULL : it->design->resources[fault->resource].name;
+    it->words.name = fault == NULL                 ? NULL
+                     : fault->resource != CS_NONE  ? it->design->resources[fault->resource].name
+                     : fault->component != CS_NONE ? it->design->components[fault->component].name
+                                                   : "SQL Server";
     return fault != NULL;
 }
 

@@ -234,7 +234,8 @@ bool cs_propose_monitoring(const struct cs_evidence *e, int place, struct cs_can
 {
     enum cs_monitoring now = infrastructure_of(e)->monitoring;
     if (place > 0 || now == CS_MONITORING_RESTART ||
-        !(cs_may_happen(e, CS_V_HANG_SERVICE) || cs_may_happen(e, CS_V_HANG_COMPONENT))) {
+        !(cs_may_happen(e, CS_V_HANG_SERVICE) || cs_may_happen(e, CS_V_HANG_COMPONENT) ||
+          cs_may_happen(e, CS_V_BLOCK_SERVICE))) {
         return false;
     }
     if (now == CS_MONITORING_NONE) {

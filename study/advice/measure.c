@@ -68,10 +68,9 @@ static bool find_ends(struct cs_arena *arena, const struct cs_design *design, st
     for (int i = 0; timings != NULL && i < CS_TIMINGS; i++) {
         const struct cs_dist *dist = &timings[i].dist;
         if (cs_timings[i].scope == scope && strcmp(cs_timings[i].name, value->property) == 0) {
-            value->ends[0] = dist->family == CS_DIST_EMPIRICAL ? dist->values[0] : dist->a;
+            value->ends[0] = cs_dist_least(dist);
             value->ends[1] = cs_dist_most(dist);
-            return dist->family != CS_DIST_MIXTURE && value->ends[1] != CS_NEVER &&
-                   value->ends[1] > value->ends[0];
+            return value->ends[1] != CS_NEVER && value->ends[1] > value->ends[0];
         }
     }
     return false;

@@ -522,6 +522,13 @@ static void add_guidance(struct advisor *advisor)
             return;
         }
     }
+    /* The order of a cold start prevents what the simulated changes only shorten. */
+    struct cs_advice *next = &result->list[result->count];
+    result->count += advisor->is_solved &&
+                     cs_guidance_find(&advisor->evidence,
+                                      advisor->services.list[advisor->measured].served, false,
+                                      next) &&
+                     cs_same_text(next->id, cs_remedies[CS_R_START_ORDER].id);
 }
 
 /* Removes the operator's procedure from the list: what prevents an outage comes before what ends

@@ -50,7 +50,7 @@ const char *const *cs_left_out_of(struct cs_arena *arena, const struct cs_design
                                       : "freezes of computers outside the cluster"},
         {design->pair.present,
          "faults of the failover software itself, and conflicts of its address"},
-        {has.unclustered, "hangs of IIS, recording servers and mobile servers"},
+        {has.unclustered, "hangs of IIS, recording servers and mobile servers (only on request)"},
     };
     const char **texts = CS_NEW_ARRAY(arena, const char *, CS_LEN(all));
     *count = 0;

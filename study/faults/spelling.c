@@ -108,7 +108,11 @@ const char *cs_fault_spelling(struct cs_arena *arena, const struct cs_design *de
     cs_text_puts(&text, ends_loss ? "EndPacketLoss" : cs_verbs[action->verb].name);
     for (int i = 0; i < CS_REFERENCES; i++) {
         if (i == CS_M_COMPUTER && cs_is_about_sql_outside(action)) {
-            cs_text_printf(&text, " %s", sql_outside_name(design));
+            /* These faults stay with one node of a pair, and the others follow the lead. */
+            const bool stays = cs_pair_has_sql(design) &&
+                               cs_verb_has(action->verb, CS_TRAIT_STANDS);
+            cs_text_printf(&text, "%s%s %s", stays ? " " : "",
+                           stays ? name_in(design, action, i) : "", sql_outside_name(design));
         } else if (action->references[i] != CS_NONE) {
             cs_text_printf(&text, " %s", name_in(design, action, i));
         }

@@ -45,7 +45,8 @@ Test(architect, a_failure_is_followed_until_its_repair)
     "--set 'Groups[SQL Server].Resources[AG1].LogSpaceMB=20000' --set "                            \
     "Failures.ServerHardware.Repair=30h --target 'SQL Server=server 5m' "
     expect_status(INIT "--recovery-site", 0);
-    expect_has(SINGLE SMALL_LOG "--set ForcingDelay=never", 1, "Missed: until");
+    expect_has(SINGLE SMALL_LOG "--set OperatorReaction=never", 1, "Missed: until");
+    expect_has(SINGLE SMALL_LOG "--set ForcingDelay=never", 0, "Targets met after each single");
     expect_has(RUN SMALL_LOG "--fault 'PowerLoss N3' --runs 1", 1, "refuses writes");
 }
 

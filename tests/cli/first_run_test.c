@@ -107,7 +107,7 @@ Test(first_run, names_every_service_and_every_cause)
     struct outcome *outcome = shell("@ run " CS_SOURCE_DIR
                                     "/scenarios/xprotect/xp-node-restart.json --runs 10");
     cr_expect_null(strstr(outcome->out, " more "), "%s", outcome->out);
-    cr_expect_not_null(strstr(outcome->out, "API, Reports, Logging"), "%s", outcome->out);
+    cr_expect_not_null(strstr(outcome->out, "Configuration, Reports, Logging"), "%s", outcome->out);
     cr_expect_not_null(
         strstr(outcome->out,
                "Cluster1 is shut down and restarted. Cluster2 is shut down and restarted."),
@@ -154,7 +154,7 @@ Test(first_run, says_how_many_runs_meet_the_target)
     struct outcome *outcome = shell("@ run " CS_SOURCE_DIR
                                     "/scenarios/xprotect/xp-owner-power-loss.json "
                                     "--target 'Log in=121s'");
-    cr_expect_not_null(strstr(outcome->out, "Missed in 41 of 100 runs\n"), "%s", outcome->out);
+    cr_expect_not_null(strstr(outcome->out, "Missed in 39 of 100 runs\n"), "%s", outcome->out);
     cr_expect_null(strstr(outcome->out, "is met"), "%s", outcome->out);
     cr_expect_eq(outcome->status, 0, "the exit status is that of the first run");
     free(outcome);

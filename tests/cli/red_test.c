@@ -23,6 +23,7 @@
 static const struct wrong {
     const char *scenario, *expectation, *changes;
 } wrongs[] = {
+    {"ag-absent-replica-removed", "e1", SET("actions[remove].at=60m")},
     {"ag-asynchronous", "e1",
      SET(SECONDARY ".AvailabilityMode=SYNCHRONOUS_COMMIT")
          SET(SECONDARY ".FailoverMode=AUTOMATIC")},
@@ -32,7 +33,7 @@ static const struct wrong {
     {"ag-database-disk-unwatched", "e1", SET(AG1 ".DbFailover=1")},
     {"ag-database-not-added", "e1",
      SET("SqlServer.AvailabilityGroups[0].Databases[+]=Surveillance_IDP")},
-    {"ag-disaster-and-failback", "e2", SET("actions[4].at=4h20m")},
+    {"ag-disaster-and-failback", "e2", SET("actions[10].at=4h20m")},
     {"ag-endpoint-in-another-subnet", "e1", SET("actions[0].at=614s")},
     {"ag-endpoint-on-private-network", "e1",
      SET("actions[0].network=Private") SET("actions[1].network=Private")},
@@ -77,8 +78,10 @@ static const struct wrong {
     {"both-controllers-lost", "e1", SET("Storage.MPIO=false")},
     {"both-nodes-on-one-host", "e2", SET("Hypervisor.HighAvailability=false")},
     {"calls-in-wrong-state", "e3", SET(MANAGEMENT_SERVER ".RestartAction=2")},
+    {"cluster-service-does-not-start", "e3", SET("actions[fault].node=N3")},
     {"cluster-service-hang", "e2", SET("Cluster.HangRecoveryAction=0")},
     {"cluster-service-hang", "e1", SET("Cluster.ClusSvcHangTimeout=30")},
+    {"cold-start", "e2", SET("Storage.StartTime=10s")},
     {"controller-down", "e2", SET("actions[up].at=20m")},
     {"controller-down-failover", "e2", SET("actions[down].at=30m")},
     {"controller-lost", "e3", SET("Storage.Controllers=[\"A\"]")},
@@ -176,6 +179,8 @@ static const struct wrong {
     {"pair-sync-delta", "e1", SET(PAIR ".SyncDelta=5m")},
     {"pair-unlicensed", "e1", SET(PAIR ".Licensed=1")},
     {"pair-unwatched", "e1", SET("actions[crash].component=Management Server")},
+    {"xp-disk-does-not-start", "e2", SET("actions[repair].at=5m")},
+    {"xp-recorder-serves-nobody", "e2", SET("actions[fault].untilRestart=false")},
     {"xp-registered-last", "e1", SET("XProtect.OnlyLastRegisteredNode=false")},
     {"hung-service", "e1", SET("actions[hang].do=KillService")},
     {"iscsi-lost-both", "e3", SET("Quorum.QuorumType=DiskOnly")},
@@ -428,6 +433,7 @@ static const struct wrong {
     {"xp-sql-level-0", "e2", SET(SQL_SERVER ".FailureConditionLevel=1")},
     {"xp-sql-planned-move", "e1", SET("actions[move].to=Cluster1")},
     {"xp-sql-planned-move", "e2", SET("SqlServer.Databases[Surveillance].AnalysisTime=10m")},
+    {"xp-sql-refuses-on-one-node", "e3", SET("actions[fault].node=Cluster1")},
     {"xp-standalone-power-loss", "e2", SET("actions[on].delay=1h")},
     {"xp-standalone-updates", "e3", SET("Computers[Server].Boot=58m")},
     {"xp-standby-one-for-two", "e2",

@@ -170,6 +170,7 @@ Test(replicas, each_latent_fault_has_a_remedy_that_removes_its_outage)
         CURED("PowerLoss N1", MANUAL ASYNCHRONOUS, "ag-automatic:AG1"),
         CURED("PowerLoss N2", AG1("RequiredSynchronizedSecondariesToCommit=1"), "ag-required:AG1"),
         CURED("FailReplicaDisk N1", AG1("DbFailover=0"), "ag-db-failover:AG1"),
+        CURED("HangInstance N1", SET("SqlServer.Version=\"2025\""), "ag-fast-failover:AG1"),
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         expect_has(rows[i].command, 0, rows[i].text);

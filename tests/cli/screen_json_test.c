@@ -63,7 +63,7 @@ Test(screen_json, has_each_service_the_worst_first)
     static const struct {
         const char *id, *own, *target, *result, *tone;
     } rows[] = {
-        {"client/Logging", "1 min 39 s", "1 min", "Missed in 17 of 20 runs", "bad"},
+        {"client/Logging", "1 min 4 s", "1 min", "Missed in 10 of 20 runs", "bad"},
         {"client/Log in", "2 min 1 s", "5 min", "Met", "good"},
         {"client/Events and alarms", "2 min 49 s", "null", "null", "plain"},
     };
@@ -109,7 +109,7 @@ Test(screen_json, tells_what_a_diagram_shows_at_any_moment)
     expect_states(result, "node/Cluster1", "0 failed No power");
     expect_states(result, "node/Cluster2", "55 good Took over");
     expect_states(result, "group/SQL Server (SQLCLUSTER)",
-                  "0 unavailable Unavailable, 28 starting Starting, 77 moved Moved to Cluster2");
+                  "0 unavailable Unavailable, 28 starting Starting, 55 moved Moved to Cluster2");
     expect_states(result, "client/Log in", "0 unavailable Unavailable, 121 good Available");
     expect_states(result, "disk/Data", "");
     expect_states(result, "client/Live and playback", "");

@@ -13,7 +13,7 @@
 Test(summary, leads_with_the_most_important_service)
 {
     expect_has(MAIN("xp-disk-lost") "--runs 1", 0,
-               "\nNobody can log in for 33 min 9 s. Recording continues.\n");
+               "\nNobody can log in for 32 min 47 s. Recording continues.\n");
     expect_is(
         MAIN("xp-disk-lost") "--runs 1 --json | jq -r '[.summary.rows[].name] | join(\", \")'", 0,
         "Log in, Events and alarms, Mobile and web\n");
@@ -176,11 +176,11 @@ Test(summary, shows_the_figure_that_is_judged)
 {
     expect_has(MAIN("xp-node-restart") "--runs 2 --json | jq -c '.summary.rows[0] | [.name, "
                                        ".longest, .thisRun]'",
-               0, "\"Log in\",\"1 min 44 s\",\"3 min 19 s\"");
+               0, "\"Log in\",\"1 min 44 s\",\"2 min 55 s\"");
     expect_has(MAIN("xp-node-restart") "--runs 2 --width 300 --target 'Log in=3m' | tr -s ' '", 0,
-               "Log in 3 min 1 min 44 s 1 min 44 s to 2 min 19 s 3 min 19 s Met");
+               "Log in 3 min 1 min 44 s 1 min 44 s to 2 min 19 s 2 min 55 s Met");
     expect_has(MAIN("xp-node-restart") "--runs 1 --target 'Log in=3m' | tr -s ' '", 0,
-               "Target Longest outage Total Result\n Log in 3 min 1 min 44 s 3 min 19 s Met\n");
+               "Target Longest outage Total Result\n Log in 3 min 1 min 44 s 2 min 55 s Met\n");
 }
 
 Test(summary, says_what_a_lasting_outage_waits_for)
@@ -241,7 +241,7 @@ Test(summary, names_a_database_that_outlasts_its_role)
     expect_has(OWN("--template sql") "--fault 'PowerLoss N1' "
                                      "--set 'SqlServer.Databases[AppData].UndoTime=10m' "
                                      "--set SqlServer.Edition=Standard",
-               0, "\nDatabase AppData is unavailable for 11 min ");
+               0, "\nDatabase AppData is unavailable for 10 min 54 s");
     expect_has(
         OWN("--template sql --sql availability-group") "--fault 'PowerLoss N2' "
                                                        "--target 'SQL Server=5m' --set "
@@ -255,7 +255,7 @@ Test(summary, says_that_a_standby_has_no_earlier_recordings)
 {
     expect_has(VMS("--recording-servers 2 --standby-pool 1") "--fault 'PowerLoss REC1' "
                                                              "--fault 'PowerOn REC1 after 3h'",
-               0, "  Earlier recordings of 1 of 2 servers (failed over)  3 h ");
+               0, "  Earlier recordings of 1 of 2 servers  3 h ");
 }
 
 Test(summary, a_comparison_of_runs_has_their_lost_data_and_missing_cameras)

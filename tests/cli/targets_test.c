@@ -26,8 +26,8 @@ Test(targets, a_name_can_be_of_several_services_or_of_a_role)
     expect_has("@ run " LOSS " --runs 1 --target Recording=1s --details", 0, "The target is met");
     expect_has("@ run " LOSS " --runs 1 --target Recording=0s --target login=0s", 1,
                "FAILED: Log-in misses its target of 0 s by 2 min 1 s.");
-    expect_has("@ run " SCENARIO " --runs 1 --target 'SQL Server (SQLCLUSTER)=1m'", 1,
-               "Missed by 14 s");
+    expect_has("@ run " SCENARIO " --runs 1 --target 'SQL Server (SQLCLUSTER)=40s'", 1,
+               "Missed by 12 s");
 }
 
 Test(targets, mistakes_are_said_with_the_nearest_name)
@@ -122,7 +122,7 @@ Test(targets, can_differ_by_type_of_failure)
     expect_has("@ run " DISK " --runs 1 --target 'Log in=1m, storage 1h'", 0,
                "The target is met. Another was not tested.\n");
     expect_has("@ run " DISK " --runs 1 --target 'Log in=1m, storage 1h'", 0,
-               "1 h   33 min 9 s  Met\n");
+               "1 h  32 min 47 s  Met\n");
     expect_has("@ run " CS_SOURCE_DIR "/scenarios/xprotect/xp-node-restart.json --runs 1 --target "
                "'Log in=1h, maintenance 1s'",
                1, "misses its target of 1 s (planned maintenance) by 1 min 43 s.");

@@ -8,11 +8,12 @@
 #define NODE DOMAINS("") NODE_IN("N1", "R")
 #define COMPUTER                                                                                   \
     DOMAINS("") ", 'Computers': [{'Name': 'Other'}, {'Name': 'PC', 'FaultDomain': 'A'}]"
-#define STORAGE DOMAINS("") ", 'Storage.FaultDomain': 'A'"
-#define WITNESS DOMAINS("") ", " SHARE ", 'FaultDomain': 'A'}"
-#define ON_PC   COMPUTER ", " SHARE ", 'SharePath': '\\\\\\\\PC\\\\W'"
-#define FAIL    "100 FailDomain domain:A"
-#define REPAIR  "300 RepairDomain domain:A"
+#define SLOW_STORAGE DOMAINS("") ", 'Storage.FaultDomain': 'A', 'Storage.StartTime': '60s'"
+#define STORAGE      DOMAINS("") ", 'Storage.FaultDomain': 'A', 'Storage.StartTime': '0s'"
+#define WITNESS      DOMAINS("") ", " SHARE ", 'FaultDomain': 'A'}"
+#define ON_PC        COMPUTER ", " SHARE ", 'SharePath': '\\\\\\\\PC\\\\W'"
+#define FAIL         "100 FailDomain domain:A"
+#define REPAIR       "300 RepairDomain domain:A"
 
 Test(fault_domains, machines_follow_the_power_of_all_domains_around_them)
 {
@@ -103,6 +104,12 @@ Test(fault_domains, storage_and_share_return_when_both_faults_are_over)
         {"storage", STORAGE, FAIL ", 200 RepairStorage, " REPAIR,
          "100 FailDomain A, FailStorage Array<A; 200 refused; "
          "300 RepairDomain A, RepairStorage Array<A"},
+        {"it needs time to start", SLOW_STORAGE, FAIL ", " REPAIR,
+         "100 FailDomain A, FailStorage Array<A; 300 RepairDomain A; 360 RepairStorage Array<A"},
+        {"it loses power while it starts", SLOW_STORAGE,
+         FAIL ", " REPAIR ", 330 FailDomain domain:A, 400 RepairDomain domain:A",
+         "100 FailDomain A, FailStorage Array<A; 300 RepairDomain A; 330 FailDomain A; "
+         "400 RepairDomain A; 460 RepairStorage Array<A"},
         {"repaired in the dark", STORAGE, "50 FailStorage, " FAIL ", 200 RepairStorage, " REPAIR,
          "50 FailStorage Array; 100 FailDomain A; 200 deferred; "
          "300 RepairDomain A, RepairStorage Array<A"},

@@ -158,8 +158,10 @@ Test(hazards, what_has_two_reasons_to_be_off_comes_back_with_the_last)
     expect_done(
         "20h",
         "\"Failures.ServerHardware of Cluster1\": {\"Every\": \"10h\", \"Repair\": \"5h\"}, "
-        "\"Failures.SitePower\": {\"Every\": \"11h\", \"Repair\": \"1h\"}",
-        "PowerLoss 10h, PowerLoss 11h, PowerLoss 11h, PowerOn 12h, PowerOn 15h");
+        "\"Failures.SitePower\": {\"Every\": \"11h\", \"Repair\": \"1h\"}, "
+        "\"Storage.StartTime\": \"1h\"",
+        "PowerLoss 10h, PowerLoss 11h, PowerLoss 11h, FailStorage 11h, PowerOn 12h, "
+        "RepairStorage 13h, PowerOn 15h");
 }
 
 Test(hazards, what_has_not_failed_when_the_repair_ends_does_not_fail)

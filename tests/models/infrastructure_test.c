@@ -30,6 +30,7 @@ Test(infrastructure, the_airport_keeps_its_log_in)
     NODE_IN("N3", "C")                                                                             \
     COMPUTER_IN("H1")                                                                              \
     ", 'Hypervisor.HighAvailability': true, 'Cluster.CrossSiteDelay': 700, "                       \
+    "'Storage.StartTime': '15s', "                                                                 \
     "'Storage.Controllers': ['P'], 'Storage.Mirror': {'Arrays': [{'Name': 'X', 'FaultDomain': "    \
     "'A'}, {'Name': 'Y', 'FaultDomain': 'B'}], 'WitnessFaultDomain': 'C', 'ResyncTime': '30s'}, "  \
     "'Networks[Public].Switches': [{'Name': 'P1', 'FaultDomain': 'A'}, {'Name': 'P2', "            \

@@ -7,6 +7,7 @@
 
 #define MIRROR(switch_time, more)                                                                  \
     DOMAINS("")                                                                                    \
+    ", 'Storage.StartTime': '0s'"                                                                  \
     ", 'Storage.Mirror': {'Arrays': [{'Name': 'X', 'FaultDomain': 'A'}, {'Name': 'Y', "            \
     "'FaultDomain': 'B'}], 'SwitchTime': '" switch_time "', 'ResyncTime': '100s', " more "}"
 #define WITNESS_IN(room) MIRROR("10s", "'WitnessFaultDomain': '" room "'")

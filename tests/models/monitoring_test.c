@@ -73,8 +73,9 @@ Test(monitoring, a_component_outside_the_cluster_is_restarted)
         {"its computer is off", MONITORING("Restart"),
          "100 HangComponent" MANAGER ", 110 PowerLoss computer:SERVER, 120 HangComponent" MANAGER,
          MANAGER_HANGS "; 110 PowerLoss SERVER; 120 refused"},
-        {"only what a cluster could run", MONITORING("Restart"), "100 HangComponent component:IIS",
-         "100 refused"},
+        {"also what no cluster could run", MONITORING("Restart"), "100 HangComponent component:IIS",
+         "100 HangComponent IIS on SERVER; 160 found IIS on SERVER, "
+         "KillComponent IIS on SERVER<SERVER"},
     };
     cs_outline_expect("virtual-server", NULL, cases, CS_LEN(cases));
 }

@@ -128,7 +128,9 @@ static void expect_causes(const struct cs_trace *trace)
         bool is_change = r->kind == CS_KIND_FAULT || r->kind == CS_KIND_REPAIR;
         if (is_change && r->from != NULL && !is(r->from, "target/") &&
             !is(r->from, "hypervisor/") && !is(r->from, "monitor/")) {
-            cr_expect_str_eq(trace->records[r->cause - 1].subject, r->from, "%s", r->subject);
+            const struct cs_record *cause = &trace->records[r->cause - 1];
+            cause = cause->kind == CS_KIND_WAIT ? &trace->records[cause->cause - 1] : cause;
+            cr_expect_str_eq(cause->subject, r->from, "%s", r->subject);
         }
         if (is_change && is(r->from, "hypervisor/")) { /* its loss, or what has made room */
             const struct cs_record *cause = &trace->records[r->cause - 1];

@@ -84,9 +84,11 @@ static enum cs_task_id due_task(const struct cs_world *w)
     return task;
 }
 
-#define NO_WITNESS         ",{'at':'5m','do':'PowerLoss','computer':'FILES1'}"
-#define PULL(network)      ",{'at':'10m','do':'PullCable','node':'N2','network':'" network "'}"
-#define DATABASE(at, verb) ",{'at':'" at "','do':'" verb "','database':'Surveillance'}"
+#define SETTING(name, value) ",'Groups[SQL Server].Resources[AG1]." name "':" value
+#define REQUIRED(count)      SETTING("RequiredSynchronizedSecondariesToCommit", count)
+#define NO_WITNESS           ",{'at':'5m','do':'PowerLoss','computer':'FILES1'}"
+#define PULL(network)        ",{'at':'10m','do':'PullCable','node':'N2','network':'" network "'}"
+#define DATABASE(at, verb)   ",{'at':'" at "','do':'" verb "','database':'Surveillance'}"
 #define SET(at, node, mode)                                                                        \
     ",{'at':'" at "','do':'Set-SqlAvailabilityReplica','node':'" node "'," mode "}"
 
@@ -145,6 +147,11 @@ Test(replica_operator, has_a_task_only_where_it_helps_and_is_allowed, .init = be
         {WITHOUT(0), SWITCH("10m"), CS_TASK_FAIL_BACK},
         {WITHOUT(2), SWITCH("10m"), CS_TASK_FAIL_BACK},
         {WITHOUT(2), LOSE_N1, NONE},
+        /* Half of 1,000 MB lasts 17 min. */
+        {SETTING("LogSpaceMB", "1000"), ON("10m", "PowerLoss", "N2"), CS_TASK_REMOVE_REPLICA},
+        {SETTING("LogSpaceMB", "1000"), ON("15m", "PowerLoss", "N2"), NONE},
+        {REQUIRED("1"), ON("10m", "PowerLoss", "N2"), CS_TASK_LOWER_REQUIRED},
+        {REQUIRED("1") ASYNCHRONOUS(1), "", NONE}, /* a flaw of the design */
         {",'SqlServer.Databases[+]':{'Name':'msdb'}", SWITCH("10m"), NONE},
     };
     for (size_t i = 0; i < CS_LEN(rows); i++) {

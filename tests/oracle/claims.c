@@ -15,6 +15,7 @@ static const struct {
            {claims_guide, &claims_guide_count},
            {claims_domain, &claims_domain_count},
            {claims_storage, &claims_storage_count},
+           {claims_defects, &claims_defects_count},
            {claims_infrastructure, &claims_infrastructure_count},
            {claims_replicas, &claims_replicas_count},
            {claims_pair, &claims_pair_count}};

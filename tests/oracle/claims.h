@@ -26,6 +26,8 @@ extern const struct claim claims_replicas[];
 extern const size_t claims_replicas_count;
 extern const struct claim claims_pair[];
 extern const size_t claims_pair_count;
+extern const struct claim claims_defects[];
+extern const size_t claims_defects_count;
 extern const struct claim claims_storage[];
 extern const size_t claims_storage_count;
 

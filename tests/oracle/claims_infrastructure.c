@@ -66,6 +66,11 @@
     "0 set hypervisor/C~~~~AutomaticCriticalErrorActionTimeout~" minutes                           \
     "~given\n" RACK CUT("10", "H1", "R") STALL("70", N1) ENDED("190")
 
+#define COLD_ARRAY                                                                                 \
+    "0 declare target/T~cluster/C~~~target\n" RACK SET("target/T", "StartTime", "2m")              \
+        FAILS("10", "R") FAULT_BY("10", "target/T", "domain/R", "FailStorage") RETURNS("20", "R")
+#define ARRAY_IS_BACK REPAIR_BY("140", "target/T", "domain/R", "RepairStorage")
+
 #define SWITCHES                                                                                   \
     "0 declare switch/S1~network/Public~~~switch\n0 declare "                                      \
     "switch/S2~network/Public~~~switch\n" FAULT("10", "switch/S1", "FailSwitch")
@@ -251,6 +256,10 @@ const struct claim claims_infrastructure[] = {
     {"INFRA-MIRROR-CORRUPTION", TWO,
      MIRROR FAULT("5", "disk/Data", "CorruptVolume") X_FAILS("10") Y_SERVES("20") DISK_FAILS("60"),
      DISK_FAILS("60"), "", 120},
+
+    /* too early; not at all */
+    {"INFRA-COLD-START", TWO, COLD_ARRAY ARRAY_IS_BACK, "140 repair", "139 repair", 300},
+    {"INFRA-COLD-START", TWO, COLD_ARRAY ARRAY_IS_BACK, ARRAY_IS_BACK, "", 300},
 
     /* too early; not at all; the operator is faster than anybody can be */
     {"INFRA-MONITORING", TWO, MONITOR("Restart") DETECTS("70") KILLS("70"), "70 detect",

@@ -400,6 +400,12 @@ const struct claim exception_edges[] = {
      FAULT("20", "array/Y", "FailArray") STATE("20", "array/Y", "Serving", "Failed")
      "30 repair array/X~~~~RepairArray\n30 repair array/Y~~~~RepairArray\n"
      STATE("30", "array/Y", "Failed", "Serving"), "30 state array/Y", "30 state array/X", 60},
+    /* the array has a fault of its own, or only has lost its power */
+    {"INFRA-COLD-START", TWO,
+     "0 declare target/T~cluster/C~~~target\n" PLACE("R", "rack") IN("target/T", "R")
+     TEXT("target/T", "StartTime", "2m") FAULT("10", "domain/R", "FailDomain")
+     FAULT("10", "target/T", "FailStorage") "20 repair domain/R~~~~RepairDomain\n",
+     "10 fault target/T~~~", "10 fault target/T~~domain/R~", 300},
     /* a second place is free; the node can go back to its own host; it doesn't wait */
     {"INFRA-VM-RESTART", TWO, LAST_PLACE SET("domain/H3", "Capacity", "1") NOTE("30"), NOTE("30"),
      "30 repair domain/H3~~~~RepairDomain\n", 45},

@@ -7,6 +7,7 @@
 #include "outcome/lookup.h"
 #include "reports/pictures/states.h"
 #include "study/faults/catalogue.h"
+#include "study/faults/variations.h"
 #include "tests/study/support.h"
 
 /* Together they have every kind of part. */
@@ -111,8 +112,10 @@ static void try_design(const struct cs_design *design, struct cs_arena *arena, s
     for (const struct cs_design_part *it = parts->parts; it < parts->parts + parts->count; it++) {
         cr_expect_str_neq(cs_part_kinds[it->kind].many, "", "%s can't be counted", it->id);
         seen->parts[it->kind] = true;
-        for (const struct cs_fault *fault = it->faults; fault < it->faults + it->n_faults;
-             fault++) {
+        const struct cs_variations more = cs_variations_of(arena, design, it, 0);
+        for (size_t i = 0; i < it->n_faults + more.count; i++) {
+            const struct cs_fault *fault = i < it->n_faults ? &it->faults[i]
+                                                            : &more.list[i - it->n_faults];
             bool *listed = &seen->listed[fault->type - cs_fault_types];
             if (!*listed) {
                 try_fault(design, fault, seen);

@@ -60,63 +60,62 @@
 00:37:43.904828 wait pair-node/MS2 [pair-data/MS2]: (CopyRate) = 2479887549
 00:37:46.970655 wait pair-node/MS1 [component/IIS]: (StartTime) = 2276029167
 00:37:46.970655 state component/IIS on MS1: Stopped -> Starting (start)
-00:37:56.029167 wait pair-node/MS1 [instance/MSSQLSERVER]: (SqlStartTime) = 2305574793
+00:37:56.029167 wait pair-node/MS1 [instance/MSSQLSERVER]: (SqlStartTime) = 2283633856
 00:37:56.029167 state component/IIS on MS1: Starting -> Running (started)
 00:37:56.029167 state component/Identity Provider on MS1: Stopped -> Starting (start)
 00:37:56.029167 state component/API Gateway on MS1: Stopped -> Starting (start)
 00:37:56.029167 state component/Service Channel on MS1: Stopped -> Starting (start)
 00:37:56.029167 state component/Report Server on MS1: Stopped -> Starting (start)
 00:38:00.501825 state component/API Gateway on MS1: Starting -> Waiting (started)
+00:38:03.633856 wait pair-node/MS1 [instance/MSSQLSERVER]: (ServicePause) = 2293633856
+00:38:03.633856 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:38:03.633856 wait database/Surveillance: (analysis) = 2284721064
+00:38:03.633856 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:38:03.633856 wait database/Surveillance_IDP: (analysis) = 2285947244
+00:38:03.633856 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:38:03.633856 wait database/SurveillanceLogServerV2: (analysis) = 2284917615
+00:38:04.721064 wait database/Surveillance: 16057 -> - (redo) = 2285042204
+00:38:04.917615 wait database/SurveillanceLogServerV2: 26205 -> - (redo) = 2285441715
+00:38:05.042204 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:38:05.042204 wait database/Surveillance: (undo) = 2291118815
 00:38:05.381438 state component/Identity Provider on MS1: Starting -> Waiting (started)
+00:38:05.441715 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:38:05.441715 wait database/SurveillanceLogServerV2: (undo) = 2292649236
 00:38:05.528030 state component/Service Channel on MS1: Starting -> Running (started)
-00:38:05.528510 state component/Report Server on MS1: Starting -> Waiting (started)
-00:38:25.574793 wait pair-node/MS1 [instance/MSSQLSERVER]: (ServicePause) = 2315574793
-00:38:25.574793 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:38:25.574793 wait database/Surveillance: (analysis) = 2306662001
-00:38:25.574793 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:38:25.574793 wait database/Surveillance_IDP: (analysis) = 2307888181
-00:38:25.574793 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:38:25.574793 wait database/SurveillanceLogServerV2: (analysis) = 2306858552
-00:38:26.662001 wait database/Surveillance: 16057 -> - (redo) = 2306983141
-00:38:26.858552 wait database/SurveillanceLogServerV2: 26205 -> - (redo) = 2307382652
-00:38:26.983141 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:38:26.983141 wait database/Surveillance: (undo) = 2313059752
-00:38:27.382652 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:38:27.382652 wait database/SurveillanceLogServerV2: (undo) = 2314590173
-00:38:27.888181 wait database/Surveillance_IDP: 3875 -> - (redo) = 2307965681
-00:38:27.965681 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:38:27.965681 wait database/Surveillance_IDP: (undo) = 2315473884
-00:38:35.574793 wait pair-node/MS1 [component/Management Server]: (ServiceStartTime) = 2325633735
-00:38:44.693133 state component/Report Server on MS1: Waiting -> Running (reconnected)
-00:38:44.908963 state component/Identity Provider on MS1: Waiting -> Running (reconnected)
-00:38:45.633735 wait pair-node/MS1 [component/Management Server]: (ServicePause) = 2335633735
-00:38:45.633735 state component/Management Server on MS1: Stopped -> Starting (start)
-00:38:55.633735 wait pair-node/MS1: (ServiceStartTime) = 2341315581
-00:39:01.315581 state component/Event Server on MS1: Stopped -> Starting (start)
-00:39:01.315581 state component/Log Server on MS1: Stopped -> Starting (start)
-00:39:01.315581 state component/Data Collector on MS1: Stopped -> Starting (start)
-00:39:10.653900 state component/Log Server on MS1: Starting -> Running (started)
-00:39:10.653900 work client/Logging [computer/MS1]: not working -> working (all is there)
-00:39:11.530254 state component/Data Collector on MS1: Starting -> Waiting (started)
-00:39:18.540883 state component/Event Server on MS1: Starting -> Waiting (started)
-00:40:06.069502 state component/Management Server on MS1: Starting -> Running (started)
-00:40:06.069502 work client/Log in [computer/MS1]: not working -> working (all is there)
-00:40:06.069502 work client/Configuration [computer/MS1]: not working -> working (all is there)
-00:40:06.069502 work client/Reports [computer/MS1]: not working -> working (all is there)
-00:40:06.069502 work client/API [computer/MS1]: not working -> not working (the service does not work)
-00:40:07.521393 state component/Data Collector on MS1: Waiting -> Running (reconnected)
-00:40:07.521393 work client/System monitor [computer/MS1]: not working -> working (all is there)
-00:40:11.227740 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:40:15.313505 state component/API Gateway on MS1: Waiting -> Running (reconnected)
-00:40:15.313505 work client/API [computer/MS1]: not working -> working (all is there)
-00:40:20.298734 state component/Event Server on MS1: Waiting -> Running (reconnected)
-00:40:20.298734 work client/Events and alarms [computer/MS1]: not working -> working (all is there)
-00:40:25.155837 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:40:26.585737 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
-00:40:30.725790 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
-00:40:39.615941 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
-00:40:50.770335 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
-00:40:50.770335 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
+00:38:05.528510 state component/Report Server on MS1: Starting -> Running (started)
+00:38:05.947244 wait database/Surveillance_IDP: 3875 -> - (redo) = 2286024744
+00:38:06.024744 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:38:06.024744 wait database/Surveillance_IDP: (undo) = 2293532947
+00:38:13.633856 wait pair-node/MS1 [component/Management Server]: (ServiceStartTime) = 2303692798
+00:38:22.968026 state component/Identity Provider on MS1: Waiting -> Running (reconnected)
+00:38:23.692798 wait pair-node/MS1 [component/Management Server]: (ServicePause) = 2313692798
+00:38:23.692798 state component/Management Server on MS1: Stopped -> Starting (start)
+00:38:33.692798 wait pair-node/MS1: (ServiceStartTime) = 2319374644
+00:38:39.374644 state component/Event Server on MS1: Stopped -> Starting (start)
+00:38:39.374644 state component/Log Server on MS1: Stopped -> Starting (start)
+00:38:39.374644 state component/Data Collector on MS1: Stopped -> Starting (start)
+00:38:48.712963 state component/Log Server on MS1: Starting -> Running (started)
+00:38:48.712963 work client/Logging [computer/MS1]: not working -> working (all is there)
+00:38:49.589317 state component/Data Collector on MS1: Starting -> Waiting (started)
+00:38:56.599946 state component/Event Server on MS1: Starting -> Waiting (started)
+00:39:44.128565 state component/Management Server on MS1: Starting -> Running (started)
+00:39:44.128565 work client/Log in [computer/MS1]: not working -> working (all is there)
+00:39:44.128565 work client/Configuration [computer/MS1]: not working -> working (all is there)
+00:39:44.128565 work client/Reports [computer/MS1]: not working -> working (all is there)
+00:39:44.128565 work client/API [computer/MS1]: not working -> not working (the service does not work)
+00:39:45.580456 state component/Data Collector on MS1: Waiting -> Running (reconnected)
+00:39:45.580456 work client/System monitor [computer/MS1]: not working -> working (all is there)
+00:39:49.286803 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:39:53.372568 state component/API Gateway on MS1: Waiting -> Running (reconnected)
+00:39:53.372568 work client/API [computer/MS1]: not working -> working (all is there)
+00:39:58.357797 state component/Event Server on MS1: Waiting -> Running (reconnected)
+00:39:58.357797 work client/Events and alarms [computer/MS1]: not working -> working (all is there)
+00:40:03.214900 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:40:04.644800 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:40:08.784853 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
+00:40:17.675004 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
+00:40:28.829398 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
+00:40:28.829398 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
 00:41:19.887549 state pair-data/MS2: resynchronizing -> uptodate (copied)
 00:41:19.887549 state pair-node/MS2: WAIT -> SECOND (synchronized)
 00:41:19.887549 state pair-node/MS1: ALONE -> PRIM (synchronized)

@@ -32,74 +32,74 @@
 00:10:20.634172 state component/Event Server on MS1: Waiting -> Stopped (stop)
 00:10:20.634172 state component/Log Server on MS1: Waiting -> Stopped (stop)
 00:10:20.634172 state component/Data Collector on MS1: Waiting -> Stopped (stop)
-00:10:24.230982 wait pair-node/MS1 [instance/MSSQLSERVER]: (SqlStopTime) = 638116829
-00:10:38.116829 wait pair-node/MS1 [instance/MSSQLSERVER]: (ServicePause) = 648116829
-00:10:48.116829 wait pair-node/MS1 [component/IIS]: (ServicePause) = 658116829
-00:10:48.116829 state component/IIS on MS1: Running -> Stopped (stop)
-00:10:48.116829 state component/Identity Provider on MS1: Waiting -> Stopped (stop)
-00:10:48.116829 state component/API Gateway on MS1: Waiting -> Stopped (stop)
-00:10:48.116829 state component/Service Channel on MS1: Running -> Stopped (stop)
-00:10:48.116829 state component/Report Server on MS1: Waiting -> Stopped (stop)
-00:10:58.116829 state pair-node/MS1: PRIM -> STOP (stop)
-00:10:58.116829 state pair-node/MS2: SECOND -> ALONE (lead)
-00:10:58.116829 wait pair-node/MS2: (PromotionTime) = 662476512
-00:10:58.116829 state pair-data/MS1: uptodate -> not uptodate (its partner is alone)
-00:11:02.476512 wait pair-node/MS2 [component/IIS]: (StartTime) = 670431675
-00:11:02.476512 state component/IIS on MS2: Stopped -> Starting (start)
-00:11:10.431675 wait pair-node/MS2 [instance/MSSQLSERVER]: (SqlStartTime) = 721836577
-00:11:10.431675 state component/IIS on MS2: Starting -> Running (started)
-00:11:10.431675 state component/Identity Provider on MS2: Stopped -> Starting (start)
-00:11:10.431675 state component/API Gateway on MS2: Stopped -> Starting (start)
-00:11:10.431675 state component/Service Channel on MS2: Stopped -> Starting (start)
-00:11:10.431675 state component/Report Server on MS2: Stopped -> Starting (start)
-00:11:13.124054 state component/Service Channel on MS2: Starting -> Running (started)
-00:11:21.999251 state component/API Gateway on MS2: Starting -> Waiting (started)
-00:11:22.272456 state component/Report Server on MS2: Starting -> Waiting (started)
-00:11:24.151224 state component/Identity Provider on MS2: Starting -> Waiting (started)
-00:12:01.836577 wait pair-node/MS2 [instance/MSSQLSERVER]: (ServicePause) = 731836577
-00:12:01.836577 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:12:01.836577 wait database/Surveillance: (analysis) = 722923785
-00:12:01.836577 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:12:01.836577 wait database/Surveillance_IDP: (analysis) = 724149965
-00:12:01.836577 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:12:01.836577 wait database/SurveillanceLogServerV2: (analysis) = 723120336
-00:12:02.923785 wait database/Surveillance: 1057 -> - (redo) = 722944925
-00:12:02.944925 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:12:02.944925 wait database/Surveillance: (undo) = 729021536
-00:12:03.120336 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 723344436
-00:12:03.344436 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:12:03.344436 wait database/SurveillanceLogServerV2: (undo) = 730551957
-00:12:04.149965 wait database/Surveillance_IDP: 18875 -> - (redo) = 724527465
-00:12:04.527465 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:12:04.527465 wait database/Surveillance_IDP: (undo) = 732035668
-00:12:11.836577 wait pair-node/MS2 [component/Management Server]: (ServiceStartTime) = 753635263
-00:12:31.260453 state component/Identity Provider on MS2: Waiting -> Running (reconnected)
-00:12:33.635263 wait pair-node/MS2 [component/Management Server]: (ServicePause) = 763635263
-00:12:33.635263 state component/Management Server on MS2: Stopped -> Starting (start)
-00:12:43.635263 wait pair-node/MS2: (ServiceStartTime) = 789738117
-00:12:45.366514 state component/Report Server on MS2: Waiting -> Running (reconnected)
-00:13:09.738117 state component/Event Server on MS2: Stopped -> Starting (start)
-00:13:09.738117 state component/Log Server on MS2: Stopped -> Starting (start)
-00:13:09.738117 state component/Data Collector on MS2: Stopped -> Starting (start)
-00:13:17.296770 state component/Log Server on MS2: Starting -> Running (started)
-00:13:17.296770 work client/Logging [computer/MS2]: not working -> working (all is there)
-00:13:17.978580 state component/Data Collector on MS2: Starting -> Waiting (started)
-00:13:35.766214 state component/Event Server on MS2: Starting -> Waiting (started)
-00:14:17.291339 state component/Management Server on MS2: Starting -> Running (started)
-00:14:17.291339 work client/Log in [computer/MS2]: not working -> working (all is there)
-00:14:17.291339 work client/Configuration [computer/MS2]: not working -> working (all is there)
-00:14:17.291339 work client/Reports [computer/MS2]: not working -> working (all is there)
-00:14:17.291339 work client/API [computer/MS2]: not working -> not working (the service does not work)
-00:14:22.173554 state component/API Gateway on MS2: Waiting -> Running (reconnected)
-00:14:22.173554 work client/API [computer/MS2]: not working -> working (all is there)
-00:14:22.449577 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:14:25.884997 state component/Data Collector on MS2: Waiting -> Running (reconnected)
-00:14:25.884997 work client/System monitor [computer/MS2]: not working -> working (all is there)
-00:14:35.589290 state component/Event Server on MS2: Waiting -> Running (reconnected)
-00:14:35.589290 work client/Events and alarms [computer/MS2]: not working -> working (all is there)
-00:14:36.377674 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:14:37.807574 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
-00:14:41.947627 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
-00:14:50.837778 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
-00:15:01.992172 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
-00:15:01.992172 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
+00:10:24.230982 wait pair-node/MS1 [instance/MSSQLSERVER]: (SqlStopTime) = 627114629
+00:10:27.114629 wait pair-node/MS1 [instance/MSSQLSERVER]: (ServicePause) = 637114629
+00:10:37.114629 wait pair-node/MS1 [component/IIS]: (ServicePause) = 647114629
+00:10:37.114629 state component/IIS on MS1: Running -> Stopped (stop)
+00:10:37.114629 state component/Identity Provider on MS1: Waiting -> Stopped (stop)
+00:10:37.114629 state component/API Gateway on MS1: Waiting -> Stopped (stop)
+00:10:37.114629 state component/Service Channel on MS1: Running -> Stopped (stop)
+00:10:37.114629 state component/Report Server on MS1: Waiting -> Stopped (stop)
+00:10:47.114629 state pair-node/MS1: PRIM -> STOP (stop)
+00:10:47.114629 state pair-node/MS2: SECOND -> ALONE (lead)
+00:10:47.114629 wait pair-node/MS2: (PromotionTime) = 651474312
+00:10:47.114629 state pair-data/MS1: uptodate -> not uptodate (its partner is alone)
+00:10:51.474312 wait pair-node/MS2 [component/IIS]: (StartTime) = 659429475
+00:10:51.474312 state component/IIS on MS2: Stopped -> Starting (start)
+00:10:59.429475 wait pair-node/MS2 [instance/MSSQLSERVER]: (SqlStartTime) = 700841548
+00:10:59.429475 state component/IIS on MS2: Starting -> Running (started)
+00:10:59.429475 state component/Identity Provider on MS2: Stopped -> Starting (start)
+00:10:59.429475 state component/API Gateway on MS2: Stopped -> Starting (start)
+00:10:59.429475 state component/Service Channel on MS2: Stopped -> Starting (start)
+00:10:59.429475 state component/Report Server on MS2: Stopped -> Starting (start)
+00:11:02.121854 state component/Service Channel on MS2: Starting -> Running (started)
+00:11:10.997051 state component/API Gateway on MS2: Starting -> Waiting (started)
+00:11:11.270256 state component/Report Server on MS2: Starting -> Waiting (started)
+00:11:13.149024 state component/Identity Provider on MS2: Starting -> Waiting (started)
+00:11:40.841548 wait pair-node/MS2 [instance/MSSQLSERVER]: (ServicePause) = 710841548
+00:11:40.841548 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:11:40.841548 wait database/Surveillance: (analysis) = 701928756
+00:11:40.841548 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:11:40.841548 wait database/Surveillance_IDP: (analysis) = 703154936
+00:11:40.841548 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:11:40.841548 wait database/SurveillanceLogServerV2: (analysis) = 702125307
+00:11:41.928756 wait database/Surveillance: 1057 -> - (redo) = 701949896
+00:11:41.949896 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:11:41.949896 wait database/Surveillance: (undo) = 708026507
+00:11:42.125307 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 702349407
+00:11:42.349407 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:11:42.349407 wait database/SurveillanceLogServerV2: (undo) = 709556928
+00:11:43.154936 wait database/Surveillance_IDP: 18875 -> - (redo) = 703532436
+00:11:43.532436 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:11:43.532436 wait database/Surveillance_IDP: (undo) = 711040639
+00:11:50.841548 wait pair-node/MS2 [component/Management Server]: (ServiceStartTime) = 732640234
+00:12:10.265424 state component/Identity Provider on MS2: Waiting -> Running (reconnected)
+00:12:12.640234 wait pair-node/MS2 [component/Management Server]: (ServicePause) = 742640234
+00:12:12.640234 state component/Management Server on MS2: Stopped -> Starting (start)
+00:12:22.640234 wait pair-node/MS2: (ServiceStartTime) = 768743088
+00:12:24.371485 state component/Report Server on MS2: Waiting -> Running (reconnected)
+00:12:48.743088 state component/Event Server on MS2: Stopped -> Starting (start)
+00:12:48.743088 state component/Log Server on MS2: Stopped -> Starting (start)
+00:12:48.743088 state component/Data Collector on MS2: Stopped -> Starting (start)
+00:12:56.301741 state component/Log Server on MS2: Starting -> Running (started)
+00:12:56.301741 work client/Logging [computer/MS2]: not working -> working (all is there)
+00:12:56.983551 state component/Data Collector on MS2: Starting -> Waiting (started)
+00:13:14.771185 state component/Event Server on MS2: Starting -> Waiting (started)
+00:13:56.296310 state component/Management Server on MS2: Starting -> Running (started)
+00:13:56.296310 work client/Log in [computer/MS2]: not working -> working (all is there)
+00:13:56.296310 work client/Configuration [computer/MS2]: not working -> working (all is there)
+00:13:56.296310 work client/Reports [computer/MS2]: not working -> working (all is there)
+00:13:56.296310 work client/API [computer/MS2]: not working -> not working (the service does not work)
+00:14:01.178525 state component/API Gateway on MS2: Waiting -> Running (reconnected)
+00:14:01.178525 work client/API [computer/MS2]: not working -> working (all is there)
+00:14:01.454548 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:14:04.889968 state component/Data Collector on MS2: Waiting -> Running (reconnected)
+00:14:04.889968 work client/System monitor [computer/MS2]: not working -> working (all is there)
+00:14:14.594261 state component/Event Server on MS2: Waiting -> Running (reconnected)
+00:14:14.594261 work client/Events and alarms [computer/MS2]: not working -> working (all is there)
+00:14:15.382645 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:14:16.812545 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:14:20.952598 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
+00:14:29.842749 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
+00:14:40.997143 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
+00:14:40.997143 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)

@@ -39,7 +39,7 @@
 00:30:00.000000 state pair-data/MS1: uptodate -> not uptodate (its partner is alone)
 00:30:05.384493 wait pair-node/MS2 [component/IIS]: (StartTime) = 1813339656
 00:30:05.384493 state component/IIS on MS2: Stopped -> Starting (start)
-00:30:13.339656 wait pair-node/MS2 [instance/MSSQLSERVER]: (SqlStartTime) = 1855597501
+00:30:13.339656 wait pair-node/MS2 [instance/MSSQLSERVER]: (SqlStartTime) = 1834970125
 00:30:13.339656 state component/IIS on MS2: Starting -> Running (started)
 00:30:13.339656 state component/Identity Provider on MS2: Stopped -> Starting (start)
 00:30:13.339656 state component/API Gateway on MS2: Stopped -> Starting (start)
@@ -49,50 +49,50 @@
 00:30:24.907232 state component/API Gateway on MS2: Starting -> Waiting (started)
 00:30:25.180437 state component/Report Server on MS2: Starting -> Waiting (started)
 00:30:27.059205 state component/Identity Provider on MS2: Starting -> Waiting (started)
-00:30:55.597501 wait pair-node/MS2 [instance/MSSQLSERVER]: (ServicePause) = 1865597501
-00:30:55.597501 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:30:55.597501 wait database/Surveillance: (analysis) = 1856684709
-00:30:55.597501 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:30:55.597501 wait database/Surveillance_IDP: (analysis) = 1857910889
-00:30:55.597501 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:30:55.597501 wait database/SurveillanceLogServerV2: (analysis) = 1856881260
-00:30:56.684709 wait database/Surveillance: 1057 -> - (redo) = 1856705849
-00:30:56.705849 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:30:56.705849 wait database/Surveillance: (undo) = 1862782460
-00:30:56.881260 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 1857105360
-00:30:57.105360 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:30:57.105360 wait database/SurveillanceLogServerV2: (undo) = 1864312881
-00:30:57.910889 wait database/Surveillance_IDP: 18875 -> - (redo) = 1858288389
-00:30:58.288389 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:30:58.288389 wait database/Surveillance_IDP: (undo) = 1865796592
-00:31:05.597501 wait pair-node/MS2 [component/Management Server]: (ServiceStartTime) = 1891700355
-00:31:25.021377 state component/Identity Provider on MS2: Waiting -> Running (reconnected)
-00:31:31.700355 wait pair-node/MS2 [component/Management Server]: (ServicePause) = 1901700355
-00:31:31.700355 state component/Management Server on MS2: Stopped -> Starting (start)
-00:31:39.127438 state component/Report Server on MS2: Waiting -> Running (reconnected)
-00:31:41.700355 wait pair-node/MS2: (ServiceStartTime) = 1916992954
-00:31:56.992954 state component/Event Server on MS2: Stopped -> Starting (start)
-00:31:56.992954 state component/Log Server on MS2: Stopped -> Starting (start)
-00:31:56.992954 state component/Data Collector on MS2: Stopped -> Starting (start)
-00:32:04.551607 state component/Log Server on MS2: Starting -> Running (started)
-00:32:04.551607 work client/Logging [computer/MS2]: not working -> working (all is there)
-00:32:05.233417 state component/Data Collector on MS2: Starting -> Waiting (started)
-00:32:23.021051 state component/Event Server on MS2: Starting -> Waiting (started)
-00:33:15.356431 state component/Management Server on MS2: Starting -> Running (started)
-00:33:15.356431 work client/Log in [computer/MS2]: not working -> working (all is there)
-00:33:15.356431 work client/Configuration [computer/MS2]: not working -> working (all is there)
-00:33:15.356431 work client/Reports [computer/MS2]: not working -> working (all is there)
-00:33:15.356431 work client/API [computer/MS2]: not working -> not working (the service does not work)
-00:33:20.238646 state component/API Gateway on MS2: Waiting -> Running (reconnected)
-00:33:20.238646 work client/API [computer/MS2]: not working -> working (all is there)
-00:33:20.514669 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:33:23.950089 state component/Data Collector on MS2: Waiting -> Running (reconnected)
-00:33:23.950089 work client/System monitor [computer/MS2]: not working -> working (all is there)
-00:33:33.654382 state component/Event Server on MS2: Waiting -> Running (reconnected)
-00:33:33.654382 work client/Events and alarms [computer/MS2]: not working -> working (all is there)
-00:33:34.442766 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:33:35.872666 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
-00:33:40.012719 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
-00:33:48.902870 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
-00:34:00.057264 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
-00:34:00.057264 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
+00:30:34.970125 wait pair-node/MS2 [instance/MSSQLSERVER]: (ServicePause) = 1844970125
+00:30:34.970125 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:30:34.970125 wait database/Surveillance: (analysis) = 1836057333
+00:30:34.970125 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:30:34.970125 wait database/Surveillance_IDP: (analysis) = 1837283513
+00:30:34.970125 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:30:34.970125 wait database/SurveillanceLogServerV2: (analysis) = 1836253884
+00:30:36.057333 wait database/Surveillance: 1057 -> - (redo) = 1836078473
+00:30:36.078473 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:30:36.078473 wait database/Surveillance: (undo) = 1842155084
+00:30:36.253884 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 1836477984
+00:30:36.477984 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:30:36.477984 wait database/SurveillanceLogServerV2: (undo) = 1843685505
+00:30:37.283513 wait database/Surveillance_IDP: 18875 -> - (redo) = 1837661013
+00:30:37.661013 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:30:37.661013 wait database/Surveillance_IDP: (undo) = 1845169216
+00:30:44.970125 wait pair-node/MS2 [component/Management Server]: (ServiceStartTime) = 1871072979
+00:31:04.394001 state component/Identity Provider on MS2: Waiting -> Running (reconnected)
+00:31:11.072979 wait pair-node/MS2 [component/Management Server]: (ServicePause) = 1881072979
+00:31:11.072979 state component/Management Server on MS2: Stopped -> Starting (start)
+00:31:18.500062 state component/Report Server on MS2: Waiting -> Running (reconnected)
+00:31:21.072979 wait pair-node/MS2: (ServiceStartTime) = 1896365578
+00:31:36.365578 state component/Event Server on MS2: Stopped -> Starting (start)
+00:31:36.365578 state component/Log Server on MS2: Stopped -> Starting (start)
+00:31:36.365578 state component/Data Collector on MS2: Stopped -> Starting (start)
+00:31:43.924231 state component/Log Server on MS2: Starting -> Running (started)
+00:31:43.924231 work client/Logging [computer/MS2]: not working -> working (all is there)
+00:31:44.606041 state component/Data Collector on MS2: Starting -> Waiting (started)
+00:32:02.393675 state component/Event Server on MS2: Starting -> Waiting (started)
+00:32:54.729055 state component/Management Server on MS2: Starting -> Running (started)
+00:32:54.729055 work client/Log in [computer/MS2]: not working -> working (all is there)
+00:32:54.729055 work client/Configuration [computer/MS2]: not working -> working (all is there)
+00:32:54.729055 work client/Reports [computer/MS2]: not working -> working (all is there)
+00:32:54.729055 work client/API [computer/MS2]: not working -> not working (the service does not work)
+00:32:59.611270 state component/API Gateway on MS2: Waiting -> Running (reconnected)
+00:32:59.611270 work client/API [computer/MS2]: not working -> working (all is there)
+00:32:59.887293 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:33:03.322713 state component/Data Collector on MS2: Waiting -> Running (reconnected)
+00:33:03.322713 work client/System monitor [computer/MS2]: not working -> working (all is there)
+00:33:13.027006 state component/Event Server on MS2: Waiting -> Running (reconnected)
+00:33:13.027006 work client/Events and alarms [computer/MS2]: not working -> working (all is there)
+00:33:13.815390 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:33:15.245290 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:33:19.385343 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
+00:33:28.275494 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
+00:33:39.429888 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
+00:33:39.429888 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)

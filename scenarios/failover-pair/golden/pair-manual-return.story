@@ -35,7 +35,7 @@
 00:05:29.989565 state pair-data/MS1: uptodate -> not uptodate (its partner is alone)
 00:05:34.349248 wait pair-node/MS2 [component/IIS]: (StartTime) = 342304411
 00:05:34.349248 state component/IIS on MS2: Stopped -> Starting (start)
-00:05:42.304411 wait pair-node/MS2 [instance/MSSQLSERVER]: (SqlStartTime) = 393709313
+00:05:42.304411 wait pair-node/MS2 [instance/MSSQLSERVER]: (SqlStartTime) = 383716484
 00:05:42.304411 state component/IIS on MS2: Starting -> Running (started)
 00:05:42.304411 state component/Identity Provider on MS2: Stopped -> Starting (start)
 00:05:42.304411 state component/API Gateway on MS2: Stopped -> Starting (start)
@@ -45,53 +45,53 @@
 00:05:53.871987 state component/API Gateway on MS2: Starting -> Waiting (started)
 00:05:54.145192 state component/Report Server on MS2: Starting -> Waiting (started)
 00:05:56.023960 state component/Identity Provider on MS2: Starting -> Waiting (started)
-00:06:33.709313 wait pair-node/MS2 [instance/MSSQLSERVER]: (ServicePause) = 403709313
-00:06:33.709313 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:06:33.709313 wait database/Surveillance: (analysis) = 394796521
-00:06:33.709313 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:06:33.709313 wait database/Surveillance_IDP: (analysis) = 396022701
-00:06:33.709313 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:06:33.709313 wait database/SurveillanceLogServerV2: (analysis) = 394993072
-00:06:34.796521 wait database/Surveillance: 1057 -> - (redo) = 394817661
-00:06:34.817661 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:06:34.817661 wait database/Surveillance: (undo) = 400894272
-00:06:34.993072 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 395217172
-00:06:35.217172 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:06:35.217172 wait database/SurveillanceLogServerV2: (undo) = 402424693
-00:06:36.022701 wait database/Surveillance_IDP: 18875 -> - (redo) = 396400201
-00:06:36.400201 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:06:36.400201 wait database/Surveillance_IDP: (undo) = 403908404
-00:06:43.709313 wait pair-node/MS2 [component/Management Server]: (ServiceStartTime) = 425507999
-00:07:03.133189 state component/Identity Provider on MS2: Waiting -> Running (reconnected)
-00:07:05.507999 wait pair-node/MS2 [component/Management Server]: (ServicePause) = 435507999
-00:07:05.507999 state component/Management Server on MS2: Stopped -> Starting (start)
-00:07:15.507999 wait pair-node/MS2: (ServiceStartTime) = 461610853
-00:07:17.239250 state component/Report Server on MS2: Waiting -> Running (reconnected)
-00:07:41.610853 state component/Event Server on MS2: Stopped -> Starting (start)
-00:07:41.610853 state component/Log Server on MS2: Stopped -> Starting (start)
-00:07:41.610853 state component/Data Collector on MS2: Stopped -> Starting (start)
-00:07:49.169506 state component/Log Server on MS2: Starting -> Running (started)
-00:07:49.169506 work client/Logging [computer/MS2]: not working -> working (all is there)
-00:07:49.851316 state component/Data Collector on MS2: Starting -> Waiting (started)
-00:08:07.638950 state component/Event Server on MS2: Starting -> Waiting (started)
-00:08:49.164075 state component/Management Server on MS2: Starting -> Running (started)
-00:08:49.164075 work client/Log in [computer/MS2]: not working -> working (all is there)
-00:08:49.164075 work client/Configuration [computer/MS2]: not working -> working (all is there)
-00:08:49.164075 work client/Reports [computer/MS2]: not working -> working (all is there)
-00:08:49.164075 work client/API [computer/MS2]: not working -> not working (the service does not work)
-00:08:54.046290 state component/API Gateway on MS2: Waiting -> Running (reconnected)
-00:08:54.046290 work client/API [computer/MS2]: not working -> working (all is there)
-00:08:54.322313 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:08:57.757733 state component/Data Collector on MS2: Waiting -> Running (reconnected)
-00:08:57.757733 work client/System monitor [computer/MS2]: not working -> working (all is there)
-00:09:07.462026 state component/Event Server on MS2: Waiting -> Running (reconnected)
-00:09:07.462026 work client/Events and alarms [computer/MS2]: not working -> working (all is there)
-00:09:08.250410 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:09:09.680310 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
-00:09:13.820363 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
-00:09:22.710514 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
-00:09:33.864908 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
-00:09:33.864908 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
+00:06:23.716484 wait pair-node/MS2 [instance/MSSQLSERVER]: (ServicePause) = 393716484
+00:06:23.716484 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:06:23.716484 wait database/Surveillance: (analysis) = 384803692
+00:06:23.716484 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:06:23.716484 wait database/Surveillance_IDP: (analysis) = 386029872
+00:06:23.716484 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:06:23.716484 wait database/SurveillanceLogServerV2: (analysis) = 385000243
+00:06:24.803692 wait database/Surveillance: 1057 -> - (redo) = 384824832
+00:06:24.824832 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:06:24.824832 wait database/Surveillance: (undo) = 390901443
+00:06:25.000243 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 385224343
+00:06:25.224343 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:06:25.224343 wait database/SurveillanceLogServerV2: (undo) = 392431864
+00:06:26.029872 wait database/Surveillance_IDP: 18875 -> - (redo) = 386407372
+00:06:26.407372 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:06:26.407372 wait database/Surveillance_IDP: (undo) = 393915575
+00:06:33.716484 wait pair-node/MS2 [component/Management Server]: (ServiceStartTime) = 415515170
+00:06:53.140360 state component/Identity Provider on MS2: Waiting -> Running (reconnected)
+00:06:55.515170 wait pair-node/MS2 [component/Management Server]: (ServicePause) = 425515170
+00:06:55.515170 state component/Management Server on MS2: Stopped -> Starting (start)
+00:07:05.515170 wait pair-node/MS2: (ServiceStartTime) = 451618024
+00:07:07.246421 state component/Report Server on MS2: Waiting -> Running (reconnected)
+00:07:31.618024 state component/Event Server on MS2: Stopped -> Starting (start)
+00:07:31.618024 state component/Log Server on MS2: Stopped -> Starting (start)
+00:07:31.618024 state component/Data Collector on MS2: Stopped -> Starting (start)
+00:07:39.176677 state component/Log Server on MS2: Starting -> Running (started)
+00:07:39.176677 work client/Logging [computer/MS2]: not working -> working (all is there)
+00:07:39.858487 state component/Data Collector on MS2: Starting -> Waiting (started)
+00:07:57.646121 state component/Event Server on MS2: Starting -> Waiting (started)
+00:08:39.171246 state component/Management Server on MS2: Starting -> Running (started)
+00:08:39.171246 work client/Log in [computer/MS2]: not working -> working (all is there)
+00:08:39.171246 work client/Configuration [computer/MS2]: not working -> working (all is there)
+00:08:39.171246 work client/Reports [computer/MS2]: not working -> working (all is there)
+00:08:39.171246 work client/API [computer/MS2]: not working -> not working (the service does not work)
+00:08:44.053461 state component/API Gateway on MS2: Waiting -> Running (reconnected)
+00:08:44.053461 work client/API [computer/MS2]: not working -> working (all is there)
+00:08:44.329484 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:08:47.764904 state component/Data Collector on MS2: Waiting -> Running (reconnected)
+00:08:47.764904 work client/System monitor [computer/MS2]: not working -> working (all is there)
+00:08:57.469197 state component/Event Server on MS2: Waiting -> Running (reconnected)
+00:08:57.469197 work client/Events and alarms [computer/MS2]: not working -> working (all is there)
+00:08:58.257581 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:08:59.687481 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:09:03.827534 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
+00:09:12.717685 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
+00:09:23.872079 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
+00:09:23.872079 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
 00:10:00.000000 action action/repair [computer/MS1]: (PowerOn)
 00:10:00.000000 repair computer/MS1: (PowerOn)
 00:10:00.000000 state computer/MS1: Off -> Booting (power-on)
@@ -129,79 +129,77 @@
 00:40:00.000000 work client/Mobile and web: working -> not working (the service does not work)
 00:40:00.000000 state component/Smart Client OPS1 on OPS1: Running -> Waiting (need-lost)
 00:40:00.000000 state component/Management Client ADM1 on ADM1: Running -> Waiting (need-lost)
-00:40:07.500668 wait pair-node/MS2 [instance/MSSQLSERVER]: (SqlStopTime) = 2415077003
-00:40:15.077003 wait pair-node/MS2 [instance/MSSQLSERVER]: (ServicePause) = 2425077003
-00:40:15.077003 state database/Surveillance: ONLINE -> OFFLINE (instance-ended)
-00:40:15.077003 state database/Surveillance_IDP: ONLINE -> OFFLINE (instance-ended)
-00:40:15.077003 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)
-00:40:15.077003 state component/Identity Provider on MS2: Running -> Waiting (need-lost)
-00:40:15.077003 state component/Report Server on MS2: Running -> Waiting (need-lost)
-00:40:25.077003 wait pair-node/MS2 [component/IIS]: (ServicePause) = 2435077003
-00:40:25.077003 state component/IIS on MS2: Running -> Stopped (stop)
-00:40:25.077003 state component/Identity Provider on MS2: Waiting -> Stopped (stop)
-00:40:25.077003 state component/API Gateway on MS2: Waiting -> Stopped (stop)
-00:40:25.077003 state component/Service Channel on MS2: Running -> Stopped (stop)
-00:40:25.077003 state component/Report Server on MS2: Waiting -> Stopped (stop)
-00:40:35.077003 state pair-node/MS2: PRIM -> WAIT (suspend)
-00:40:35.077003 wait pair-node/MS2: (NodeStartTime) = 2466103917
-00:40:35.077003 state pair-node/MS1: SECOND -> ALONE (lead)
-00:40:35.077003 wait pair-node/MS1: (PromotionTime) = 2438142830
-00:40:35.077003 state pair-data/MS2: uptodate -> not uptodate (its partner is alone)
-00:40:38.142830 wait pair-node/MS1 [component/IIS]: (StartTime) = 2447201342
-00:40:38.142830 state component/IIS on MS1: Stopped -> Starting (start)
-00:40:47.201342 wait pair-node/MS1 [instance/MSSQLSERVER]: (SqlStartTime) = 2476746968
-00:40:47.201342 state component/IIS on MS1: Starting -> Running (started)
-00:40:47.201342 state component/Identity Provider on MS1: Stopped -> Starting (start)
-00:40:47.201342 state component/API Gateway on MS1: Stopped -> Starting (start)
-00:40:47.201342 state component/Service Channel on MS1: Stopped -> Starting (start)
-00:40:47.201342 state component/Report Server on MS1: Stopped -> Starting (start)
-00:40:51.674000 state component/API Gateway on MS1: Starting -> Waiting (started)
-00:40:56.553613 state component/Identity Provider on MS1: Starting -> Waiting (started)
-00:40:56.700205 state component/Service Channel on MS1: Starting -> Running (started)
-00:40:56.700685 state component/Report Server on MS1: Starting -> Waiting (started)
-00:41:06.103917 state pair-data/MS2: not uptodate -> resynchronizing (copy)
-00:41:06.103917 wait pair-node/MS2 [pair-data/MS2]: (CopyRate) = 2466606076
-00:41:06.606076 state pair-data/MS2: resynchronizing -> uptodate (copied)
-00:41:06.606076 state pair-node/MS2: WAIT -> SECOND (synchronized)
-00:41:06.606076 state pair-node/MS1: ALONE -> PRIM (synchronized)
-00:41:16.746968 wait pair-node/MS1 [instance/MSSQLSERVER]: (ServicePause) = 2486746968
-00:41:16.746968 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:41:16.746968 wait database/Surveillance: (analysis) = 2478326817
-00:41:16.746968 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:41:16.746968 wait database/Surveillance_IDP: (analysis) = 2478452430
-00:41:16.746968 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:41:16.746968 wait database/SurveillanceLogServerV2: (analysis) = 2477535984
-00:41:17.535984 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (analysed)
-00:41:18.326817 state database/Surveillance: RECOVERING -> ONLINE (analysed)
-00:41:18.452430 state database/Surveillance_IDP: RECOVERING -> ONLINE (analysed)
-00:41:26.746968 wait pair-node/MS1 [component/Management Server]: (ServiceStartTime) = 2496805910
-00:41:35.395712 state component/Identity Provider on MS1: Waiting -> Running (reconnected)
-00:41:36.036809 state component/Report Server on MS1: Waiting -> Running (reconnected)
-00:41:36.805910 wait pair-node/MS1 [component/Management Server]: (ServicePause) = 2506805910
-00:41:36.805910 state component/Management Server on MS1: Stopped -> Starting (start)
-00:41:46.805910 wait pair-node/MS1: (ServiceStartTime) = 2512487756
-00:41:52.487756 state component/Event Server on MS1: Stopped -> Starting (start)
-00:41:52.487756 state component/Log Server on MS1: Stopped -> Starting (start)
-00:41:52.487756 state component/Data Collector on MS1: Stopped -> Starting (start)
-00:42:01.826075 state component/Log Server on MS1: Starting -> Running (started)
-00:42:01.826075 work client/Logging [computer/MS1]: not working -> working (all is there)
-00:42:02.702429 state component/Data Collector on MS1: Starting -> Waiting (started)
-00:42:09.713058 state component/Event Server on MS1: Starting -> Waiting (started)
-00:42:57.241677 state component/Management Server on MS1: Starting -> Running (started)
-00:42:57.241677 work client/Log in [computer/MS1]: not working -> working (all is there)
-00:42:57.241677 work client/Configuration [computer/MS1]: not working -> working (all is there)
-00:42:57.241677 work client/Reports [computer/MS1]: not working -> working (all is there)
-00:42:57.241677 work client/API [computer/MS1]: not working -> not working (the service does not work)
-00:42:58.693568 state component/Data Collector on MS1: Waiting -> Running (reconnected)
-00:42:58.693568 work client/System monitor [computer/MS1]: not working -> working (all is there)
-00:43:06.485680 state component/API Gateway on MS1: Waiting -> Running (reconnected)
-00:43:06.485680 work client/API [computer/MS1]: not working -> working (all is there)
-00:43:07.573954 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:43:09.343137 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
-00:43:10.631246 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
-00:43:11.470909 state component/Event Server on MS1: Waiting -> Running (reconnected)
-00:43:11.470909 work client/Events and alarms [computer/MS1]: not working -> working (all is there)
-00:43:15.022194 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:43:33.463153 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
-00:43:33.463153 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
-00:43:46.518801 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
+00:40:07.500668 wait pair-node/MS2 [instance/MSSQLSERVER]: (SqlStopTime) = 2409328827
+00:40:09.328827 wait pair-node/MS2 [instance/MSSQLSERVER]: (ServicePause) = 2419328827
+00:40:09.328827 state database/Surveillance: ONLINE -> OFFLINE (instance-ended)
+00:40:09.328827 state database/Surveillance_IDP: ONLINE -> OFFLINE (instance-ended)
+00:40:09.328827 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)
+00:40:09.328827 state component/Identity Provider on MS2: Running -> Waiting (need-lost)
+00:40:09.328827 state component/Report Server on MS2: Running -> Waiting (need-lost)
+00:40:19.328827 wait pair-node/MS2 [component/IIS]: (ServicePause) = 2429328827
+00:40:19.328827 state component/IIS on MS2: Running -> Stopped (stop)
+00:40:19.328827 state component/Identity Provider on MS2: Waiting -> Stopped (stop)
+00:40:19.328827 state component/API Gateway on MS2: Waiting -> Stopped (stop)
+00:40:19.328827 state component/Service Channel on MS2: Running -> Stopped (stop)
+00:40:19.328827 state component/Report Server on MS2: Waiting -> Stopped (stop)
+00:40:29.328827 state pair-node/MS2: PRIM -> WAIT (suspend)
+00:40:29.328827 wait pair-node/MS2: (NodeStartTime) = 2460355741
+00:40:29.328827 state pair-node/MS1: SECOND -> ALONE (lead)
+00:40:29.328827 wait pair-node/MS1: (PromotionTime) = 2432394654
+00:40:29.328827 state pair-data/MS2: uptodate -> not uptodate (its partner is alone)
+00:40:32.394654 wait pair-node/MS1 [component/IIS]: (StartTime) = 2441453166
+00:40:32.394654 state component/IIS on MS1: Stopped -> Starting (start)
+00:40:41.453166 wait pair-node/MS1 [instance/MSSQLSERVER]: (SqlStartTime) = 2449057855
+00:40:41.453166 state component/IIS on MS1: Starting -> Running (started)
+00:40:41.453166 state component/Identity Provider on MS1: Stopped -> Starting (start)
+00:40:41.453166 state component/API Gateway on MS1: Stopped -> Starting (start)
+00:40:41.453166 state component/Service Channel on MS1: Stopped -> Starting (start)
+00:40:41.453166 state component/Report Server on MS1: Stopped -> Starting (start)
+00:40:45.925824 state component/API Gateway on MS1: Starting -> Waiting (started)
+00:40:49.057855 wait pair-node/MS1 [instance/MSSQLSERVER]: (ServicePause) = 2459057855
+00:40:49.057855 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:40:49.057855 wait database/Surveillance: (analysis) = 2450637704
+00:40:49.057855 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:40:49.057855 wait database/Surveillance_IDP: (analysis) = 2450763317
+00:40:49.057855 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:40:49.057855 wait database/SurveillanceLogServerV2: (analysis) = 2449846871
+00:40:49.846871 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (analysed)
+00:40:50.637704 state database/Surveillance: RECOVERING -> ONLINE (analysed)
+00:40:50.763317 state database/Surveillance_IDP: RECOVERING -> ONLINE (analysed)
+00:40:50.805437 state component/Identity Provider on MS1: Starting -> Running (started)
+00:40:50.952029 state component/Service Channel on MS1: Starting -> Running (started)
+00:40:50.952509 state component/Report Server on MS1: Starting -> Running (started)
+00:40:59.057855 wait pair-node/MS1 [component/Management Server]: (ServiceStartTime) = 2469116797
+00:41:00.355741 state pair-data/MS2: not uptodate -> resynchronizing (copy)
+00:41:00.355741 wait pair-node/MS2 [pair-data/MS2]: (CopyRate) = 2460857900
+00:41:00.857900 state pair-data/MS2: resynchronizing -> uptodate (copied)
+00:41:00.857900 state pair-node/MS2: WAIT -> SECOND (synchronized)
+00:41:00.857900 state pair-node/MS1: ALONE -> PRIM (synchronized)
+00:41:09.116797 wait pair-node/MS1 [component/Management Server]: (ServicePause) = 2479116797
+00:41:09.116797 state component/Management Server on MS1: Stopped -> Starting (start)
+00:41:19.116797 wait pair-node/MS1: (ServiceStartTime) = 2484798643
+00:41:24.798643 state component/Event Server on MS1: Stopped -> Starting (start)
+00:41:24.798643 state component/Log Server on MS1: Stopped -> Starting (start)
+00:41:24.798643 state component/Data Collector on MS1: Stopped -> Starting (start)
+00:41:34.136962 state component/Log Server on MS1: Starting -> Running (started)
+00:41:34.136962 work client/Logging [computer/MS1]: not working -> working (all is there)
+00:41:35.013316 state component/Data Collector on MS1: Starting -> Waiting (started)
+00:41:42.023945 state component/Event Server on MS1: Starting -> Waiting (started)
+00:42:29.552564 state component/Management Server on MS1: Starting -> Running (started)
+00:42:29.552564 work client/Log in [computer/MS1]: not working -> working (all is there)
+00:42:29.552564 work client/Configuration [computer/MS1]: not working -> working (all is there)
+00:42:29.552564 work client/Reports [computer/MS1]: not working -> working (all is there)
+00:42:29.552564 work client/API [computer/MS1]: not working -> not working (the service does not work)
+00:42:31.004455 state component/Data Collector on MS1: Waiting -> Running (reconnected)
+00:42:31.004455 work client/System monitor [computer/MS1]: not working -> working (all is there)
+00:42:38.796567 state component/API Gateway on MS1: Waiting -> Running (reconnected)
+00:42:38.796567 work client/API [computer/MS1]: not working -> working (all is there)
+00:42:39.884841 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:42:41.654024 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
+00:42:42.942133 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:42:43.781796 state component/Event Server on MS1: Waiting -> Running (reconnected)
+00:42:43.781796 work client/Events and alarms [computer/MS1]: not working -> working (all is there)
+00:42:47.333081 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:43:05.774040 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
+00:43:05.774040 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
+00:43:18.829688 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)

@@ -35,7 +35,7 @@
 00:10:29.989565 state pair-data/MS1: uptodate -> not uptodate (its partner is alone)
 00:10:34.349248 wait pair-node/MS2 [component/IIS]: (StartTime) = 642304411
 00:10:34.349248 state component/IIS on MS2: Stopped -> Starting (start)
-00:10:42.304411 wait pair-node/MS2 [instance/MSSQLSERVER]: (SqlStartTime) = 693709313
+00:10:42.304411 wait pair-node/MS2 [instance/MSSQLSERVER]: (SqlStartTime) = 683716484
 00:10:42.304411 state component/IIS on MS2: Starting -> Running (started)
 00:10:42.304411 state component/Identity Provider on MS2: Stopped -> Starting (start)
 00:10:42.304411 state component/API Gateway on MS2: Stopped -> Starting (start)
@@ -45,53 +45,53 @@
 00:10:53.871987 state component/API Gateway on MS2: Starting -> Waiting (started)
 00:10:54.145192 state component/Report Server on MS2: Starting -> Waiting (started)
 00:10:56.023960 state component/Identity Provider on MS2: Starting -> Waiting (started)
-00:11:33.709313 wait pair-node/MS2 [instance/MSSQLSERVER]: (ServicePause) = 703709313
-00:11:33.709313 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:11:33.709313 wait database/Surveillance: (analysis) = 694796521
-00:11:33.709313 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:11:33.709313 wait database/Surveillance_IDP: (analysis) = 696022701
-00:11:33.709313 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:11:33.709313 wait database/SurveillanceLogServerV2: (analysis) = 694993072
-00:11:34.796521 wait database/Surveillance: 1057 -> - (redo) = 694817661
-00:11:34.817661 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:11:34.817661 wait database/Surveillance: (undo) = 700894272
-00:11:34.993072 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 695217172
-00:11:35.217172 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:11:35.217172 wait database/SurveillanceLogServerV2: (undo) = 702424693
-00:11:36.022701 wait database/Surveillance_IDP: 18875 -> - (redo) = 696400201
-00:11:36.400201 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:11:36.400201 wait database/Surveillance_IDP: (undo) = 703908404
-00:11:43.709313 wait pair-node/MS2 [component/Management Server]: (ServiceStartTime) = 725507999
-00:12:03.133189 state component/Identity Provider on MS2: Waiting -> Running (reconnected)
-00:12:05.507999 wait pair-node/MS2 [component/Management Server]: (ServicePause) = 735507999
-00:12:05.507999 state component/Management Server on MS2: Stopped -> Starting (start)
-00:12:15.507999 wait pair-node/MS2: (ServiceStartTime) = 761610853
-00:12:17.239250 state component/Report Server on MS2: Waiting -> Running (reconnected)
-00:12:41.610853 state component/Event Server on MS2: Stopped -> Starting (start)
-00:12:41.610853 state component/Log Server on MS2: Stopped -> Starting (start)
-00:12:41.610853 state component/Data Collector on MS2: Stopped -> Starting (start)
-00:12:49.169506 state component/Log Server on MS2: Starting -> Running (started)
-00:12:49.169506 work client/Logging [computer/MS2]: not working -> working (all is there)
-00:12:49.851316 state component/Data Collector on MS2: Starting -> Waiting (started)
-00:13:07.638950 state component/Event Server on MS2: Starting -> Waiting (started)
-00:13:49.164075 state component/Management Server on MS2: Starting -> Running (started)
-00:13:49.164075 work client/Log in [computer/MS2]: not working -> working (all is there)
-00:13:49.164075 work client/Configuration [computer/MS2]: not working -> working (all is there)
-00:13:49.164075 work client/Reports [computer/MS2]: not working -> working (all is there)
-00:13:49.164075 work client/API [computer/MS2]: not working -> not working (the service does not work)
-00:13:54.046290 state component/API Gateway on MS2: Waiting -> Running (reconnected)
-00:13:54.046290 work client/API [computer/MS2]: not working -> working (all is there)
-00:13:54.322313 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:13:57.757733 state component/Data Collector on MS2: Waiting -> Running (reconnected)
-00:13:57.757733 work client/System monitor [computer/MS2]: not working -> working (all is there)
-00:14:07.462026 state component/Event Server on MS2: Waiting -> Running (reconnected)
-00:14:07.462026 work client/Events and alarms [computer/MS2]: not working -> working (all is there)
-00:14:08.250410 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:14:09.680310 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
-00:14:13.820363 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
-00:14:22.710514 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
-00:14:33.864908 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
-00:14:33.864908 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
+00:11:23.716484 wait pair-node/MS2 [instance/MSSQLSERVER]: (ServicePause) = 693716484
+00:11:23.716484 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:11:23.716484 wait database/Surveillance: (analysis) = 684803692
+00:11:23.716484 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:11:23.716484 wait database/Surveillance_IDP: (analysis) = 686029872
+00:11:23.716484 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:11:23.716484 wait database/SurveillanceLogServerV2: (analysis) = 685000243
+00:11:24.803692 wait database/Surveillance: 1057 -> - (redo) = 684824832
+00:11:24.824832 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:11:24.824832 wait database/Surveillance: (undo) = 690901443
+00:11:25.000243 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 685224343
+00:11:25.224343 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:11:25.224343 wait database/SurveillanceLogServerV2: (undo) = 692431864
+00:11:26.029872 wait database/Surveillance_IDP: 18875 -> - (redo) = 686407372
+00:11:26.407372 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:11:26.407372 wait database/Surveillance_IDP: (undo) = 693915575
+00:11:33.716484 wait pair-node/MS2 [component/Management Server]: (ServiceStartTime) = 715515170
+00:11:53.140360 state component/Identity Provider on MS2: Waiting -> Running (reconnected)
+00:11:55.515170 wait pair-node/MS2 [component/Management Server]: (ServicePause) = 725515170
+00:11:55.515170 state component/Management Server on MS2: Stopped -> Starting (start)
+00:12:05.515170 wait pair-node/MS2: (ServiceStartTime) = 751618024
+00:12:07.246421 state component/Report Server on MS2: Waiting -> Running (reconnected)
+00:12:31.618024 state component/Event Server on MS2: Stopped -> Starting (start)
+00:12:31.618024 state component/Log Server on MS2: Stopped -> Starting (start)
+00:12:31.618024 state component/Data Collector on MS2: Stopped -> Starting (start)
+00:12:39.176677 state component/Log Server on MS2: Starting -> Running (started)
+00:12:39.176677 work client/Logging [computer/MS2]: not working -> working (all is there)
+00:12:39.858487 state component/Data Collector on MS2: Starting -> Waiting (started)
+00:12:57.646121 state component/Event Server on MS2: Starting -> Waiting (started)
+00:13:39.171246 state component/Management Server on MS2: Starting -> Running (started)
+00:13:39.171246 work client/Log in [computer/MS2]: not working -> working (all is there)
+00:13:39.171246 work client/Configuration [computer/MS2]: not working -> working (all is there)
+00:13:39.171246 work client/Reports [computer/MS2]: not working -> working (all is there)
+00:13:39.171246 work client/API [computer/MS2]: not working -> not working (the service does not work)
+00:13:44.053461 state component/API Gateway on MS2: Waiting -> Running (reconnected)
+00:13:44.053461 work client/API [computer/MS2]: not working -> working (all is there)
+00:13:44.329484 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:13:47.764904 state component/Data Collector on MS2: Waiting -> Running (reconnected)
+00:13:47.764904 work client/System monitor [computer/MS2]: not working -> working (all is there)
+00:13:57.469197 state component/Event Server on MS2: Waiting -> Running (reconnected)
+00:13:57.469197 work client/Events and alarms [computer/MS2]: not working -> working (all is there)
+00:13:58.257581 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:13:59.687481 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:14:03.827534 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
+00:14:12.717685 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
+00:14:23.872079 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
+00:14:23.872079 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
 00:30:00.000000 action action/repair [computer/MS1]: (PowerOn)
 00:30:00.000000 repair computer/MS1: (PowerOn)
 00:30:00.000000 state computer/MS1: Off -> Booting (power-on)

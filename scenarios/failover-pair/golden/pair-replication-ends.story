@@ -30,21 +30,21 @@
 00:30:00.000000 work client/Mobile and web: working -> not working (the service does not work)
 00:30:00.000000 state component/Smart Client OPS1 on OPS1: Running -> Waiting (need-lost)
 00:30:00.000000 state component/Management Client ADM1 on ADM1: Running -> Waiting (need-lost)
-00:30:03.596810 wait pair-node/MS1 [instance/MSSQLSERVER]: (SqlStopTime) = 1817482657
-00:30:17.482657 wait pair-node/MS1 [instance/MSSQLSERVER]: (ServicePause) = 1827482657
-00:30:17.482657 state database/Surveillance: ONLINE -> OFFLINE (instance-ended)
-00:30:17.482657 state database/Surveillance_IDP: ONLINE -> OFFLINE (instance-ended)
-00:30:17.482657 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)
-00:30:17.482657 state component/Identity Provider on MS1: Running -> Waiting (need-lost)
-00:30:17.482657 state component/Report Server on MS1: Running -> Waiting (need-lost)
-00:30:27.482657 wait pair-node/MS1 [component/IIS]: (ServicePause) = 1837482657
-00:30:27.482657 state component/IIS on MS1: Running -> Stopped (stop)
-00:30:27.482657 state component/Identity Provider on MS1: Waiting -> Stopped (stop)
-00:30:27.482657 state component/API Gateway on MS1: Waiting -> Stopped (stop)
-00:30:27.482657 state component/Service Channel on MS1: Running -> Stopped (stop)
-00:30:27.482657 state component/Report Server on MS1: Waiting -> Stopped (stop)
-00:30:37.482657 state pair-node/MS1: ALONE -> STOP (stop)
-00:30:37.482657 wait pair-node/MS2 [pair-node/MS1]: (partner) = -1
+00:30:03.596810 wait pair-node/MS1 [instance/MSSQLSERVER]: (SqlStopTime) = 1806480457
+00:30:06.480457 wait pair-node/MS1 [instance/MSSQLSERVER]: (ServicePause) = 1816480457
+00:30:06.480457 state database/Surveillance: ONLINE -> OFFLINE (instance-ended)
+00:30:06.480457 state database/Surveillance_IDP: ONLINE -> OFFLINE (instance-ended)
+00:30:06.480457 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)
+00:30:06.480457 state component/Identity Provider on MS1: Running -> Waiting (need-lost)
+00:30:06.480457 state component/Report Server on MS1: Running -> Waiting (need-lost)
+00:30:16.480457 wait pair-node/MS1 [component/IIS]: (ServicePause) = 1826480457
+00:30:16.480457 state component/IIS on MS1: Running -> Stopped (stop)
+00:30:16.480457 state component/Identity Provider on MS1: Waiting -> Stopped (stop)
+00:30:16.480457 state component/API Gateway on MS1: Waiting -> Stopped (stop)
+00:30:16.480457 state component/Service Channel on MS1: Running -> Stopped (stop)
+00:30:16.480457 state component/Report Server on MS1: Waiting -> Stopped (stop)
+00:30:26.480457 state pair-node/MS1: ALONE -> STOP (stop)
+00:30:26.480457 wait pair-node/MS2 [pair-node/MS1]: (partner) = -1
 00:35:00.000000 action action/a3 [pair-node/MS1]: (Start-PairNode)
 00:35:00.000000 state pair-node/MS1: STOP -> WAIT (start)
 00:35:00.000000 wait pair-node/MS1: (NodeStartTime) = 2138883691
@@ -54,57 +54,55 @@
 00:35:38.883691 wait pair-node/MS2 [pair-data/MS2]: (CopyRate) = 2163797297
 00:35:41.788585 wait pair-node/MS1 [component/IIS]: (StartTime) = 2150847097
 00:35:41.788585 state component/IIS on MS1: Stopped -> Starting (start)
-00:35:50.847097 wait pair-node/MS1 [instance/MSSQLSERVER]: (SqlStartTime) = 2160010640
+00:35:50.847097 wait pair-node/MS1 [instance/MSSQLSERVER]: (SqlStartTime) = 2152177400
 00:35:50.847097 state component/IIS on MS1: Starting -> Running (started)
 00:35:50.847097 state component/Identity Provider on MS1: Stopped -> Starting (start)
 00:35:50.847097 state component/API Gateway on MS1: Stopped -> Starting (start)
 00:35:50.847097 state component/Service Channel on MS1: Stopped -> Starting (start)
 00:35:50.847097 state component/Report Server on MS1: Stopped -> Starting (start)
+00:35:52.177400 wait pair-node/MS1 [instance/MSSQLSERVER]: (ServicePause) = 2162177400
+00:35:52.177400 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:35:52.177400 wait database/Surveillance: (analysis) = 2153264608
+00:35:52.177400 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:35:52.177400 wait database/Surveillance_IDP: (analysis) = 2154490788
+00:35:52.177400 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:35:52.177400 wait database/SurveillanceLogServerV2: (analysis) = 2153461159
+00:35:53.264608 state database/Surveillance: RECOVERING -> ONLINE (analysed)
+00:35:53.461159 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (analysed)
+00:35:54.490788 state database/Surveillance_IDP: RECOVERING -> ONLINE (analysed)
 00:35:55.319755 state component/API Gateway on MS1: Starting -> Waiting (started)
-00:36:00.010640 wait pair-node/MS1 [instance/MSSQLSERVER]: (ServicePause) = 2170010640
-00:36:00.010640 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:36:00.010640 wait database/Surveillance: (analysis) = 2161097848
-00:36:00.010640 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:36:00.010640 wait database/Surveillance_IDP: (analysis) = 2162324028
-00:36:00.010640 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:36:00.010640 wait database/SurveillanceLogServerV2: (analysis) = 2161294399
-00:36:00.199368 state component/Identity Provider on MS1: Starting -> Waiting (started)
+00:36:00.199368 state component/Identity Provider on MS1: Starting -> Running (started)
 00:36:00.345960 state component/Service Channel on MS1: Starting -> Running (started)
-00:36:00.346440 state component/Report Server on MS1: Starting -> Waiting (started)
-00:36:01.097848 state database/Surveillance: RECOVERING -> ONLINE (analysed)
-00:36:01.294399 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (analysed)
-00:36:02.324028 state database/Surveillance_IDP: RECOVERING -> ONLINE (analysed)
+00:36:00.346440 state component/Report Server on MS1: Starting -> Running (started)
+00:36:02.177400 wait pair-node/MS1 [component/Management Server]: (ServiceStartTime) = 2172217424
 00:36:03.797297 state pair-data/MS2: resynchronizing -> uptodate (copied)
 00:36:03.797297 state pair-node/MS2: WAIT -> SECOND (synchronized)
 00:36:03.797297 state pair-node/MS1: ALONE -> PRIM (synchronized)
-00:36:10.010640 wait pair-node/MS1 [component/Management Server]: (ServiceStartTime) = 2180050664
-00:36:18.807840 state component/Report Server on MS1: Waiting -> Running (reconnected)
-00:36:19.267310 state component/Identity Provider on MS1: Waiting -> Running (reconnected)
-00:36:20.050664 wait pair-node/MS1 [component/Management Server]: (ServicePause) = 2190050664
-00:36:20.050664 state component/Management Server on MS1: Stopped -> Starting (start)
-00:36:30.050664 wait pair-node/MS1: (ServiceStartTime) = 2207942883
-00:36:47.942883 state component/Event Server on MS1: Stopped -> Starting (start)
-00:36:47.942883 state component/Log Server on MS1: Stopped -> Starting (start)
-00:36:47.942883 state component/Data Collector on MS1: Stopped -> Starting (start)
-00:36:57.281202 state component/Log Server on MS1: Starting -> Running (started)
-00:36:57.281202 work client/Logging [computer/MS1]: not working -> working (all is there)
-00:36:58.157556 state component/Data Collector on MS1: Starting -> Waiting (started)
-00:37:05.168185 state component/Event Server on MS1: Starting -> Waiting (started)
-00:37:40.486431 state component/Management Server on MS1: Starting -> Running (started)
-00:37:40.486431 work client/Log in [computer/MS1]: not working -> working (all is there)
-00:37:40.486431 work client/Configuration [computer/MS1]: not working -> working (all is there)
-00:37:40.486431 work client/Reports [computer/MS1]: not working -> working (all is there)
-00:37:40.486431 work client/API [computer/MS1]: not working -> not working (the service does not work)
-00:37:41.938322 state component/Data Collector on MS1: Waiting -> Running (reconnected)
-00:37:41.938322 work client/System monitor [computer/MS1]: not working -> working (all is there)
-00:37:45.644669 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:37:49.730434 state component/API Gateway on MS1: Waiting -> Running (reconnected)
-00:37:49.730434 work client/API [computer/MS1]: not working -> working (all is there)
-00:37:54.715663 state component/Event Server on MS1: Waiting -> Running (reconnected)
-00:37:54.715663 work client/Events and alarms [computer/MS1]: not working -> working (all is there)
-00:37:59.572766 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:38:01.002666 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
-00:38:05.142719 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
-00:38:14.032870 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
-00:38:25.187264 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
-00:38:25.187264 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
+00:36:12.217424 wait pair-node/MS1 [component/Management Server]: (ServicePause) = 2182217424
+00:36:12.217424 state component/Management Server on MS1: Stopped -> Starting (start)
+00:36:22.217424 wait pair-node/MS1: (ServiceStartTime) = 2200109643
+00:36:40.109643 state component/Event Server on MS1: Stopped -> Starting (start)
+00:36:40.109643 state component/Log Server on MS1: Stopped -> Starting (start)
+00:36:40.109643 state component/Data Collector on MS1: Stopped -> Starting (start)
+00:36:49.447962 state component/Log Server on MS1: Starting -> Running (started)
+00:36:49.447962 work client/Logging [computer/MS1]: not working -> working (all is there)
+00:36:50.324316 state component/Data Collector on MS1: Starting -> Waiting (started)
+00:36:57.334945 state component/Event Server on MS1: Starting -> Waiting (started)
+00:37:32.653191 state component/Management Server on MS1: Starting -> Running (started)
+00:37:32.653191 work client/Log in [computer/MS1]: not working -> working (all is there)
+00:37:32.653191 work client/Configuration [computer/MS1]: not working -> working (all is there)
+00:37:32.653191 work client/Reports [computer/MS1]: not working -> working (all is there)
+00:37:32.653191 work client/API [computer/MS1]: not working -> not working (the service does not work)
+00:37:34.105082 state component/Data Collector on MS1: Waiting -> Running (reconnected)
+00:37:34.105082 work client/System monitor [computer/MS1]: not working -> working (all is there)
+00:37:37.811429 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:37:41.897194 state component/API Gateway on MS1: Waiting -> Running (reconnected)
+00:37:41.897194 work client/API [computer/MS1]: not working -> working (all is there)
+00:37:46.882423 state component/Event Server on MS1: Waiting -> Running (reconnected)
+00:37:46.882423 work client/Events and alarms [computer/MS1]: not working -> working (all is there)
+00:37:51.739526 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:37:53.169426 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:37:57.309479 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
+00:38:06.199630 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
+00:38:17.354024 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
+00:38:17.354024 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)

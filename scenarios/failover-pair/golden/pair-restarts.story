@@ -39,12 +39,12 @@
 00:30:00.000000 work client/Mobile and web: working -> not working (the service does not work)
 00:30:00.000000 state component/Smart Client OPS1 on OPS1: Running -> Waiting (need-lost)
 00:30:00.000000 state component/Management Client ADM1 on ADM1: Running -> Waiting (need-lost)
-00:30:03.596810 wait pair-node/MS1 [instance/MSSQLSERVER]: (SqlStopTime) = 1817482657
-00:30:17.482657 wait pair-node/MS1 [instance/MSSQLSERVER]: (ServicePause) = 1825951933
-00:30:17.482657 state database/Surveillance: ONLINE -> OFFLINE (instance-ended)
-00:30:17.482657 state database/Surveillance_IDP: ONLINE -> OFFLINE (instance-ended)
-00:30:17.482657 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)
-00:30:25.951933 wait pair-node/MS1 [component/IIS]: (ServicePause) = 1825951933
+00:30:03.596810 wait pair-node/MS1 [instance/MSSQLSERVER]: (SqlStopTime) = 1806480457
+00:30:06.480457 wait pair-node/MS1 [instance/MSSQLSERVER]: (ServicePause) = 1816480457
+00:30:06.480457 state database/Surveillance: ONLINE -> OFFLINE (instance-ended)
+00:30:06.480457 state database/Surveillance_IDP: ONLINE -> OFFLINE (instance-ended)
+00:30:06.480457 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)
+00:30:16.480457 wait pair-node/MS1 [component/IIS]: (ServicePause) = 1825951933
 00:30:25.951933 state pair-node/MS1: PRIM -> STOP (stop)
 00:30:25.951933 state pair-node/MS2: SECOND -> ALONE (lead)
 00:30:25.951933 wait pair-node/MS2: (PromotionTime) = 1831336426
@@ -52,7 +52,7 @@
 00:30:25.951934 state computer/MS1: ShuttingDown -> Booting (went-down)
 00:30:31.336426 wait pair-node/MS2 [component/IIS]: (StartTime) = 1839291589
 00:30:31.336426 state component/IIS on MS2: Stopped -> Starting (start)
-00:30:39.291589 wait pair-node/MS2 [instance/MSSQLSERVER]: (SqlStartTime) = 1881549434
+00:30:39.291589 wait pair-node/MS2 [instance/MSSQLSERVER]: (SqlStartTime) = 1860922058
 00:30:39.291589 state component/IIS on MS2: Starting -> Running (started)
 00:30:39.291589 state component/Identity Provider on MS2: Stopped -> Starting (start)
 00:30:39.291589 state component/API Gateway on MS2: Stopped -> Starting (start)
@@ -62,52 +62,52 @@
 00:30:50.859165 state component/API Gateway on MS2: Starting -> Waiting (started)
 00:30:51.132370 state component/Report Server on MS2: Starting -> Waiting (started)
 00:30:53.011138 state component/Identity Provider on MS2: Starting -> Waiting (started)
-00:31:21.549434 wait pair-node/MS2 [instance/MSSQLSERVER]: (ServicePause) = 1891549434
-00:31:21.549434 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:31:21.549434 wait database/Surveillance: (analysis) = 1882636642
-00:31:21.549434 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:31:21.549434 wait database/Surveillance_IDP: (analysis) = 1883862822
-00:31:21.549434 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:31:21.549434 wait database/SurveillanceLogServerV2: (analysis) = 1882833193
-00:31:22.636642 state database/Surveillance: RECOVERING -> ONLINE (analysed)
-00:31:22.833193 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (analysed)
-00:31:23.862822 state database/Surveillance_IDP: RECOVERING -> ONLINE (analysed)
-00:31:31.549434 wait pair-node/MS2 [component/Management Server]: (ServiceStartTime) = 1917652288
-00:31:50.595810 state component/Identity Provider on MS2: Waiting -> Running (reconnected)
-00:31:57.652288 wait pair-node/MS2 [component/Management Server]: (ServicePause) = 1927652288
-00:31:57.652288 state component/Management Server on MS2: Stopped -> Starting (start)
-00:32:05.058231 state component/Report Server on MS2: Waiting -> Running (reconnected)
-00:32:07.652288 wait pair-node/MS2: (ServiceStartTime) = 1942944887
-00:32:22.944887 state component/Event Server on MS2: Stopped -> Starting (start)
-00:32:22.944887 state component/Log Server on MS2: Stopped -> Starting (start)
-00:32:22.944887 state component/Data Collector on MS2: Stopped -> Starting (start)
-00:32:30.503540 state component/Log Server on MS2: Starting -> Running (started)
-00:32:30.503540 work client/Logging [computer/MS2]: not working -> working (all is there)
-00:32:31.185350 state component/Data Collector on MS2: Starting -> Waiting (started)
+00:31:00.922058 wait pair-node/MS2 [instance/MSSQLSERVER]: (ServicePause) = 1870922058
+00:31:00.922058 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:31:00.922058 wait database/Surveillance: (analysis) = 1862009266
+00:31:00.922058 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:31:00.922058 wait database/Surveillance_IDP: (analysis) = 1863235446
+00:31:00.922058 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:31:00.922058 wait database/SurveillanceLogServerV2: (analysis) = 1862205817
+00:31:02.009266 state database/Surveillance: RECOVERING -> ONLINE (analysed)
+00:31:02.205817 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (analysed)
+00:31:03.235446 state database/Surveillance_IDP: RECOVERING -> ONLINE (analysed)
+00:31:10.922058 wait pair-node/MS2 [component/Management Server]: (ServiceStartTime) = 1897024912
+00:31:29.968434 state component/Identity Provider on MS2: Waiting -> Running (reconnected)
+00:31:37.024912 wait pair-node/MS2 [component/Management Server]: (ServicePause) = 1907024912
+00:31:37.024912 state component/Management Server on MS2: Stopped -> Starting (start)
+00:31:44.430855 state component/Report Server on MS2: Waiting -> Running (reconnected)
+00:31:47.024912 wait pair-node/MS2: (ServiceStartTime) = 1922317511
+00:32:02.317511 state component/Event Server on MS2: Stopped -> Starting (start)
+00:32:02.317511 state component/Log Server on MS2: Stopped -> Starting (start)
+00:32:02.317511 state component/Data Collector on MS2: Stopped -> Starting (start)
+00:32:09.876164 state component/Log Server on MS2: Starting -> Running (started)
+00:32:09.876164 work client/Logging [computer/MS2]: not working -> working (all is there)
+00:32:10.557974 state component/Data Collector on MS2: Starting -> Waiting (started)
+00:32:28.345608 state component/Event Server on MS2: Starting -> Waiting (started)
 00:32:47.185931 state computer/MS1: Booting -> Running (booted)
 00:32:47.185931 state pair-node/MS1: STOP -> WAIT (start)
 00:32:47.185931 wait pair-node/MS1: (NodeStartTime) = 2006069622
-00:32:48.972984 state component/Event Server on MS2: Starting -> Waiting (started)
+00:33:20.680988 state component/Management Server on MS2: Starting -> Running (started)
+00:33:20.680988 work client/Log in [computer/MS2]: not working -> working (all is there)
+00:33:20.680988 work client/Configuration [computer/MS2]: not working -> working (all is there)
+00:33:20.680988 work client/Reports [computer/MS2]: not working -> working (all is there)
+00:33:20.680988 work client/API [computer/MS2]: not working -> not working (the service does not work)
+00:33:25.563203 state component/API Gateway on MS2: Waiting -> Running (reconnected)
+00:33:25.563203 work client/API [computer/MS2]: not working -> working (all is there)
+00:33:25.839226 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
 00:33:26.069622 state pair-data/MS1: not uptodate -> resynchronizing (copy)
 00:33:26.069622 wait pair-node/MS1 [pair-data/MS1]: (CopyRate) = 2008985388
 00:33:28.985388 state pair-data/MS1: resynchronizing -> uptodate (copied)
 00:33:28.985388 state pair-node/MS1: WAIT -> SECOND (synchronized)
 00:33:28.985388 state pair-node/MS2: ALONE -> PRIM (synchronized)
-00:33:41.308364 state component/Management Server on MS2: Starting -> Running (started)
-00:33:41.308364 work client/Log in [computer/MS2]: not working -> working (all is there)
-00:33:41.308364 work client/Configuration [computer/MS2]: not working -> working (all is there)
-00:33:41.308364 work client/Reports [computer/MS2]: not working -> working (all is there)
-00:33:41.308364 work client/API [computer/MS2]: not working -> not working (the service does not work)
-00:33:46.190579 state component/API Gateway on MS2: Waiting -> Running (reconnected)
-00:33:46.190579 work client/API [computer/MS2]: not working -> working (all is there)
-00:33:46.466602 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:33:49.902022 state component/Data Collector on MS2: Waiting -> Running (reconnected)
-00:33:49.902022 work client/System monitor [computer/MS2]: not working -> working (all is there)
-00:33:59.606315 state component/Event Server on MS2: Waiting -> Running (reconnected)
-00:33:59.606315 work client/Events and alarms [computer/MS2]: not working -> working (all is there)
-00:34:00.394699 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:34:01.824599 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
-00:34:05.964652 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
-00:34:14.854803 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
-00:34:26.009197 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
-00:34:26.009197 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
+00:33:29.274646 state component/Data Collector on MS2: Waiting -> Running (reconnected)
+00:33:29.274646 work client/System monitor [computer/MS2]: not working -> working (all is there)
+00:33:38.978939 state component/Event Server on MS2: Waiting -> Running (reconnected)
+00:33:38.978939 work client/Events and alarms [computer/MS2]: not working -> working (all is there)
+00:33:39.767323 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:33:41.197223 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:33:45.337276 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
+00:33:54.227427 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
+00:34:05.381821 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
+00:34:05.381821 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)

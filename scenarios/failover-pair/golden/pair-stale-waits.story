@@ -55,63 +55,62 @@
 00:42:43.904828 wait pair-node/MS2 [pair-data/MS2]: (CopyRate) = 2779887549
 00:42:46.970655 wait pair-node/MS1 [component/IIS]: (StartTime) = 2576029167
 00:42:46.970655 state component/IIS on MS1: Stopped -> Starting (start)
-00:42:56.029167 wait pair-node/MS1 [instance/MSSQLSERVER]: (SqlStartTime) = 2605574793
+00:42:56.029167 wait pair-node/MS1 [instance/MSSQLSERVER]: (SqlStartTime) = 2583633856
 00:42:56.029167 state component/IIS on MS1: Starting -> Running (started)
 00:42:56.029167 state component/Identity Provider on MS1: Stopped -> Starting (start)
 00:42:56.029167 state component/API Gateway on MS1: Stopped -> Starting (start)
 00:42:56.029167 state component/Service Channel on MS1: Stopped -> Starting (start)
 00:42:56.029167 state component/Report Server on MS1: Stopped -> Starting (start)
 00:43:00.501825 state component/API Gateway on MS1: Starting -> Waiting (started)
+00:43:03.633856 wait pair-node/MS1 [instance/MSSQLSERVER]: (ServicePause) = 2593633856
+00:43:03.633856 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:43:03.633856 wait database/Surveillance: (analysis) = 2584721064
+00:43:03.633856 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:43:03.633856 wait database/Surveillance_IDP: (analysis) = 2585947244
+00:43:03.633856 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:43:03.633856 wait database/SurveillanceLogServerV2: (analysis) = 2584917615
+00:43:04.721064 wait database/Surveillance: 1057 -> - (redo) = 2584742204
+00:43:04.742204 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:43:04.742204 wait database/Surveillance: (undo) = 2590818815
+00:43:04.917615 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 2585141715
+00:43:05.141715 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:43:05.141715 wait database/SurveillanceLogServerV2: (undo) = 2592349236
 00:43:05.381438 state component/Identity Provider on MS1: Starting -> Waiting (started)
 00:43:05.528030 state component/Service Channel on MS1: Starting -> Running (started)
-00:43:05.528510 state component/Report Server on MS1: Starting -> Waiting (started)
-00:43:25.574793 wait pair-node/MS1 [instance/MSSQLSERVER]: (ServicePause) = 2615574793
-00:43:25.574793 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:43:25.574793 wait database/Surveillance: (analysis) = 2606662001
-00:43:25.574793 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:43:25.574793 wait database/Surveillance_IDP: (analysis) = 2607888181
-00:43:25.574793 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:43:25.574793 wait database/SurveillanceLogServerV2: (analysis) = 2606858552
-00:43:26.662001 wait database/Surveillance: 1057 -> - (redo) = 2606683141
-00:43:26.683141 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:43:26.683141 wait database/Surveillance: (undo) = 2612759752
-00:43:26.858552 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 2607082652
-00:43:27.082652 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:43:27.082652 wait database/SurveillanceLogServerV2: (undo) = 2614290173
-00:43:27.888181 wait database/Surveillance_IDP: 18875 -> - (redo) = 2608265681
-00:43:28.265681 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:43:28.265681 wait database/Surveillance_IDP: (undo) = 2615773884
-00:43:35.574793 wait pair-node/MS1 [component/Management Server]: (ServiceStartTime) = 2625633735
-00:43:44.393133 state component/Report Server on MS1: Waiting -> Running (reconnected)
-00:43:45.208963 state component/Identity Provider on MS1: Waiting -> Running (reconnected)
-00:43:45.633735 wait pair-node/MS1 [component/Management Server]: (ServicePause) = 2635633735
-00:43:45.633735 state component/Management Server on MS1: Stopped -> Starting (start)
-00:43:55.633735 wait pair-node/MS1: (ServiceStartTime) = 2641315581
-00:44:01.315581 state component/Event Server on MS1: Stopped -> Starting (start)
-00:44:01.315581 state component/Log Server on MS1: Stopped -> Starting (start)
-00:44:01.315581 state component/Data Collector on MS1: Stopped -> Starting (start)
-00:44:10.653900 state component/Log Server on MS1: Starting -> Running (started)
-00:44:10.653900 work client/Logging [computer/MS1]: not working -> working (all is there)
-00:44:11.530254 state component/Data Collector on MS1: Starting -> Waiting (started)
-00:44:18.540883 state component/Event Server on MS1: Starting -> Waiting (started)
-00:45:06.069502 state component/Management Server on MS1: Starting -> Running (started)
-00:45:06.069502 work client/Log in [computer/MS1]: not working -> working (all is there)
-00:45:06.069502 work client/Configuration [computer/MS1]: not working -> working (all is there)
-00:45:06.069502 work client/Reports [computer/MS1]: not working -> working (all is there)
-00:45:06.069502 work client/API [computer/MS1]: not working -> not working (the service does not work)
-00:45:07.521393 state component/Data Collector on MS1: Waiting -> Running (reconnected)
-00:45:07.521393 work client/System monitor [computer/MS1]: not working -> working (all is there)
-00:45:11.227740 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:45:15.313505 state component/API Gateway on MS1: Waiting -> Running (reconnected)
-00:45:15.313505 work client/API [computer/MS1]: not working -> working (all is there)
-00:45:20.298734 state component/Event Server on MS1: Waiting -> Running (reconnected)
-00:45:20.298734 work client/Events and alarms [computer/MS1]: not working -> working (all is there)
-00:45:25.155837 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:45:26.585737 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
-00:45:30.725790 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
-00:45:39.615941 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
-00:45:50.770335 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
-00:45:50.770335 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
+00:43:05.528510 state component/Report Server on MS1: Starting -> Running (started)
+00:43:05.947244 wait database/Surveillance_IDP: 18875 -> - (redo) = 2586324744
+00:43:06.324744 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:43:06.324744 wait database/Surveillance_IDP: (undo) = 2593832947
+00:43:13.633856 wait pair-node/MS1 [component/Management Server]: (ServiceStartTime) = 2603692798
+00:43:23.268026 state component/Identity Provider on MS1: Waiting -> Running (reconnected)
+00:43:23.692798 wait pair-node/MS1 [component/Management Server]: (ServicePause) = 2613692798
+00:43:23.692798 state component/Management Server on MS1: Stopped -> Starting (start)
+00:43:33.692798 wait pair-node/MS1: (ServiceStartTime) = 2619374644
+00:43:39.374644 state component/Event Server on MS1: Stopped -> Starting (start)
+00:43:39.374644 state component/Log Server on MS1: Stopped -> Starting (start)
+00:43:39.374644 state component/Data Collector on MS1: Stopped -> Starting (start)
+00:43:48.712963 state component/Log Server on MS1: Starting -> Running (started)
+00:43:48.712963 work client/Logging [computer/MS1]: not working -> working (all is there)
+00:43:49.589317 state component/Data Collector on MS1: Starting -> Waiting (started)
+00:43:56.599946 state component/Event Server on MS1: Starting -> Waiting (started)
+00:44:44.128565 state component/Management Server on MS1: Starting -> Running (started)
+00:44:44.128565 work client/Log in [computer/MS1]: not working -> working (all is there)
+00:44:44.128565 work client/Configuration [computer/MS1]: not working -> working (all is there)
+00:44:44.128565 work client/Reports [computer/MS1]: not working -> working (all is there)
+00:44:44.128565 work client/API [computer/MS1]: not working -> not working (the service does not work)
+00:44:45.580456 state component/Data Collector on MS1: Waiting -> Running (reconnected)
+00:44:45.580456 work client/System monitor [computer/MS1]: not working -> working (all is there)
+00:44:49.286803 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:44:53.372568 state component/API Gateway on MS1: Waiting -> Running (reconnected)
+00:44:53.372568 work client/API [computer/MS1]: not working -> working (all is there)
+00:44:58.357797 state component/Event Server on MS1: Waiting -> Running (reconnected)
+00:44:58.357797 work client/Events and alarms [computer/MS1]: not working -> working (all is there)
+00:45:03.214900 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:45:04.644800 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:45:08.784853 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
+00:45:17.675004 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
+00:45:28.829398 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
+00:45:28.829398 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
 00:46:19.887549 state pair-data/MS2: resynchronizing -> uptodate (copied)
 00:46:19.887549 state pair-node/MS2: WAIT -> SECOND (synchronized)
 00:46:19.887549 state pair-node/MS1: ALONE -> PRIM (synchronized)

@@ -24,26 +24,26 @@
 00:10:00.000000 work client/Mobile and web: working -> not working (the service does not work)
 00:10:00.000000 state component/Smart Client OPS1 on OPS1: Running -> Waiting (need-lost)
 00:10:00.000000 state component/Management Client ADM1 on ADM1: Running -> Waiting (need-lost)
-00:10:03.596810 wait pair-node/MS1 [instance/MSSQLSERVER]: (SqlStopTime) = 617482657
+00:10:03.596810 wait pair-node/MS1 [instance/MSSQLSERVER]: (SqlStopTime) = 606480457
+00:10:06.480457 wait pair-node/MS1 [instance/MSSQLSERVER]: (ServicePause) = 616480457
+00:10:06.480457 state database/Surveillance: ONLINE -> OFFLINE (instance-ended)
+00:10:06.480457 state database/Surveillance_IDP: ONLINE -> OFFLINE (instance-ended)
+00:10:06.480457 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)
+00:10:06.480457 state component/Identity Provider on MS1: Running -> Waiting (need-lost)
+00:10:06.480457 state component/Report Server on MS1: Running -> Waiting (need-lost)
 00:10:10.000000 action action/loss [computer/MS2]: (PowerLoss)
 00:10:10.000000 fault computer/MS2: (PowerLoss)
 00:10:10.000000 state computer/MS2: Running -> Off (power-loss)
 00:10:10.000000 state pair-node/MS2: SECOND -> STOP (down)
-00:10:17.482657 wait pair-node/MS1 [instance/MSSQLSERVER]: (ServicePause) = 627482657
-00:10:17.482657 state database/Surveillance: ONLINE -> OFFLINE (instance-ended)
-00:10:17.482657 state database/Surveillance_IDP: ONLINE -> OFFLINE (instance-ended)
-00:10:17.482657 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)
-00:10:17.482657 state component/Identity Provider on MS1: Running -> Waiting (need-lost)
-00:10:17.482657 state component/Report Server on MS1: Running -> Waiting (need-lost)
-00:10:27.482657 wait pair-node/MS1 [component/IIS]: (ServicePause) = 637482657
-00:10:27.482657 state component/IIS on MS1: Running -> Stopped (stop)
-00:10:27.482657 state component/Identity Provider on MS1: Waiting -> Stopped (stop)
-00:10:27.482657 state component/API Gateway on MS1: Waiting -> Stopped (stop)
-00:10:27.482657 state component/Service Channel on MS1: Running -> Stopped (stop)
-00:10:27.482657 state component/Report Server on MS1: Waiting -> Stopped (stop)
-00:10:37.482657 state pair-node/MS1: PRIM -> WAIT (suspend)
-00:10:37.482657 wait pair-node/MS1: (NodeStartTime) = 676366348
-00:11:16.366348 wait pair-node/MS1 [pair-node/MS2]: (partner) = -1
+00:10:16.480457 wait pair-node/MS1 [component/IIS]: (ServicePause) = 626480457
+00:10:16.480457 state component/IIS on MS1: Running -> Stopped (stop)
+00:10:16.480457 state component/Identity Provider on MS1: Waiting -> Stopped (stop)
+00:10:16.480457 state component/API Gateway on MS1: Waiting -> Stopped (stop)
+00:10:16.480457 state component/Service Channel on MS1: Running -> Stopped (stop)
+00:10:16.480457 state component/Report Server on MS1: Waiting -> Stopped (stop)
+00:10:26.480457 state pair-node/MS1: PRIM -> WAIT (suspend)
+00:10:26.480457 wait pair-node/MS1: (NodeStartTime) = 665364148
+00:11:05.364148 wait pair-node/MS1 [pair-node/MS2]: (partner) = -1
 00:30:00.000000 action action/a3 [computer/MS2]: (PowerOn)
 00:30:00.000000 repair computer/MS2: (PowerOn)
 00:30:00.000000 state computer/MS2: Off -> Booting (power-on)
@@ -55,59 +55,57 @@
 00:31:58.677690 state pair-data/MS2: uptodate -> not uptodate (its partner is alone)
 00:32:01.582584 wait pair-node/MS1 [component/IIS]: (StartTime) = 1930641096
 00:32:01.582584 state component/IIS on MS1: Stopped -> Starting (start)
-00:32:10.641096 wait pair-node/MS1 [instance/MSSQLSERVER]: (SqlStartTime) = 1939804639
+00:32:10.641096 wait pair-node/MS1 [instance/MSSQLSERVER]: (SqlStartTime) = 1931971399
 00:32:10.641096 state component/IIS on MS1: Starting -> Running (started)
 00:32:10.641096 state component/Identity Provider on MS1: Stopped -> Starting (start)
 00:32:10.641096 state component/API Gateway on MS1: Stopped -> Starting (start)
 00:32:10.641096 state component/Service Channel on MS1: Stopped -> Starting (start)
 00:32:10.641096 state component/Report Server on MS1: Stopped -> Starting (start)
+00:32:11.971399 wait pair-node/MS1 [instance/MSSQLSERVER]: (ServicePause) = 1941971399
+00:32:11.971399 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:32:11.971399 wait database/Surveillance: (analysis) = 1933058607
+00:32:11.971399 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:32:11.971399 wait database/Surveillance_IDP: (analysis) = 1934284787
+00:32:11.971399 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:32:11.971399 wait database/SurveillanceLogServerV2: (analysis) = 1933255158
+00:32:13.058607 state database/Surveillance: RECOVERING -> ONLINE (analysed)
+00:32:13.255158 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (analysed)
+00:32:14.284787 state database/Surveillance_IDP: RECOVERING -> ONLINE (analysed)
 00:32:15.113754 state component/API Gateway on MS1: Starting -> Waiting (started)
-00:32:19.804639 wait pair-node/MS1 [instance/MSSQLSERVER]: (ServicePause) = 1949804639
-00:32:19.804639 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:32:19.804639 wait database/Surveillance: (analysis) = 1940891847
-00:32:19.804639 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:32:19.804639 wait database/Surveillance_IDP: (analysis) = 1942118027
-00:32:19.804639 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:32:19.804639 wait database/SurveillanceLogServerV2: (analysis) = 1941088398
-00:32:19.993367 state component/Identity Provider on MS1: Starting -> Waiting (started)
+00:32:19.993367 state component/Identity Provider on MS1: Starting -> Running (started)
 00:32:20.139959 state component/Service Channel on MS1: Starting -> Running (started)
-00:32:20.140439 state component/Report Server on MS1: Starting -> Waiting (started)
-00:32:20.891847 state database/Surveillance: RECOVERING -> ONLINE (analysed)
-00:32:21.088398 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (analysed)
-00:32:22.118027 state database/Surveillance_IDP: RECOVERING -> ONLINE (analysed)
-00:32:29.804639 wait pair-node/MS1 [component/Management Server]: (ServiceStartTime) = 1959844663
-00:32:38.601839 state component/Report Server on MS1: Waiting -> Running (reconnected)
-00:32:39.061309 state component/Identity Provider on MS1: Waiting -> Running (reconnected)
-00:32:39.844663 wait pair-node/MS1 [component/Management Server]: (ServicePause) = 1969844663
-00:32:39.844663 state component/Management Server on MS1: Stopped -> Starting (start)
+00:32:20.140439 state component/Report Server on MS1: Starting -> Running (started)
+00:32:21.971399 wait pair-node/MS1 [component/Management Server]: (ServiceStartTime) = 1952011423
+00:32:32.011423 wait pair-node/MS1 [component/Management Server]: (ServicePause) = 1962011423
+00:32:32.011423 state component/Management Server on MS1: Stopped -> Starting (start)
+00:32:42.011423 wait pair-node/MS1: (ServiceStartTime) = 1979903642
 00:32:42.795386 state pair-data/MS2: not uptodate -> resynchronizing (copy)
 00:32:42.795386 wait pair-node/MS2 [pair-data/MS2]: (CopyRate) = 2178778107
-00:32:49.844663 wait pair-node/MS1: (ServiceStartTime) = 1987736882
-00:33:07.736882 state component/Event Server on MS1: Stopped -> Starting (start)
-00:33:07.736882 state component/Log Server on MS1: Stopped -> Starting (start)
-00:33:07.736882 state component/Data Collector on MS1: Stopped -> Starting (start)
-00:33:17.075201 state component/Log Server on MS1: Starting -> Running (started)
-00:33:17.075201 work client/Logging [computer/MS1]: not working -> working (all is there)
-00:33:17.951555 state component/Data Collector on MS1: Starting -> Waiting (started)
-00:33:24.962184 state component/Event Server on MS1: Starting -> Waiting (started)
-00:34:00.280430 state component/Management Server on MS1: Starting -> Running (started)
-00:34:00.280430 work client/Log in [computer/MS1]: not working -> working (all is there)
-00:34:00.280430 work client/Configuration [computer/MS1]: not working -> working (all is there)
-00:34:00.280430 work client/Reports [computer/MS1]: not working -> working (all is there)
-00:34:00.280430 work client/API [computer/MS1]: not working -> not working (the service does not work)
-00:34:01.732321 state component/Data Collector on MS1: Waiting -> Running (reconnected)
-00:34:01.732321 work client/System monitor [computer/MS1]: not working -> working (all is there)
-00:34:05.438668 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:34:09.524433 state component/API Gateway on MS1: Waiting -> Running (reconnected)
-00:34:09.524433 work client/API [computer/MS1]: not working -> working (all is there)
-00:34:14.509662 state component/Event Server on MS1: Waiting -> Running (reconnected)
-00:34:14.509662 work client/Events and alarms [computer/MS1]: not working -> working (all is there)
-00:34:19.366765 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:34:20.796665 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
-00:34:24.936718 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
-00:34:33.826869 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
-00:34:44.981263 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
-00:34:44.981263 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
+00:32:59.903642 state component/Event Server on MS1: Stopped -> Starting (start)
+00:32:59.903642 state component/Log Server on MS1: Stopped -> Starting (start)
+00:32:59.903642 state component/Data Collector on MS1: Stopped -> Starting (start)
+00:33:09.241961 state component/Log Server on MS1: Starting -> Running (started)
+00:33:09.241961 work client/Logging [computer/MS1]: not working -> working (all is there)
+00:33:10.118315 state component/Data Collector on MS1: Starting -> Waiting (started)
+00:33:17.128944 state component/Event Server on MS1: Starting -> Waiting (started)
+00:33:52.447190 state component/Management Server on MS1: Starting -> Running (started)
+00:33:52.447190 work client/Log in [computer/MS1]: not working -> working (all is there)
+00:33:52.447190 work client/Configuration [computer/MS1]: not working -> working (all is there)
+00:33:52.447190 work client/Reports [computer/MS1]: not working -> working (all is there)
+00:33:52.447190 work client/API [computer/MS1]: not working -> not working (the service does not work)
+00:33:53.899081 state component/Data Collector on MS1: Waiting -> Running (reconnected)
+00:33:53.899081 work client/System monitor [computer/MS1]: not working -> working (all is there)
+00:33:57.605428 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:34:01.691193 state component/API Gateway on MS1: Waiting -> Running (reconnected)
+00:34:01.691193 work client/API [computer/MS1]: not working -> working (all is there)
+00:34:06.676422 state component/Event Server on MS1: Waiting -> Running (reconnected)
+00:34:06.676422 work client/Events and alarms [computer/MS1]: not working -> working (all is there)
+00:34:11.533525 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:34:12.963425 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:34:17.103478 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
+00:34:25.993629 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
+00:34:37.148023 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
+00:34:37.148023 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
 00:36:18.778107 state pair-data/MS2: resynchronizing -> uptodate (copied)
 00:36:18.778107 state pair-node/MS2: WAIT -> SECOND (synchronized)
 00:36:18.778107 state pair-node/MS1: ALONE -> PRIM (synchronized)

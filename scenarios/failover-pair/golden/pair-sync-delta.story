@@ -50,7 +50,7 @@
 00:22:42.795386 wait pair-node/MS2: (PromotionTime) = 1368179879
 00:22:48.179879 wait pair-node/MS2 [component/IIS]: (StartTime) = 1376135042
 00:22:48.179879 state component/IIS on MS2: Stopped -> Starting (start)
-00:22:56.135042 wait pair-node/MS2 [instance/MSSQLSERVER]: (SqlStartTime) = 1418392887
+00:22:56.135042 wait pair-node/MS2 [instance/MSSQLSERVER]: (SqlStartTime) = 1397765511
 00:22:56.135042 state component/IIS on MS2: Starting -> Running (started)
 00:22:56.135042 state component/Identity Provider on MS2: Stopped -> Starting (start)
 00:22:56.135042 state component/API Gateway on MS2: Stopped -> Starting (start)
@@ -60,50 +60,50 @@
 00:23:07.702618 state component/API Gateway on MS2: Starting -> Waiting (started)
 00:23:07.975823 state component/Report Server on MS2: Starting -> Waiting (started)
 00:23:09.854591 state component/Identity Provider on MS2: Starting -> Waiting (started)
-00:23:38.392887 wait pair-node/MS2 [instance/MSSQLSERVER]: (ServicePause) = 1428392887
-00:23:38.392887 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:23:38.392887 wait database/Surveillance: (analysis) = 1419480095
-00:23:38.392887 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:23:38.392887 wait database/Surveillance_IDP: (analysis) = 1420706275
-00:23:38.392887 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:23:38.392887 wait database/SurveillanceLogServerV2: (analysis) = 1419676646
-00:23:39.480095 wait database/Surveillance: 1057 -> - (redo) = 1419501235
-00:23:39.501235 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:23:39.501235 wait database/Surveillance: (undo) = 1425577846
-00:23:39.676646 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 1419900746
-00:23:39.900746 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:23:39.900746 wait database/SurveillanceLogServerV2: (undo) = 1427108267
-00:23:40.706275 wait database/Surveillance_IDP: 18875 -> - (redo) = 1421083775
-00:23:41.083775 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:23:41.083775 wait database/Surveillance_IDP: (undo) = 1428591978
-00:23:48.392887 wait pair-node/MS2 [component/Management Server]: (ServiceStartTime) = 1454495741
-00:24:07.816763 state component/Identity Provider on MS2: Waiting -> Running (reconnected)
-00:24:14.495741 wait pair-node/MS2 [component/Management Server]: (ServicePause) = 1464495741
-00:24:14.495741 state component/Management Server on MS2: Stopped -> Starting (start)
-00:24:21.922824 state component/Report Server on MS2: Waiting -> Running (reconnected)
-00:24:24.495741 wait pair-node/MS2: (ServiceStartTime) = 1479788340
-00:24:39.788340 state component/Event Server on MS2: Stopped -> Starting (start)
-00:24:39.788340 state component/Log Server on MS2: Stopped -> Starting (start)
-00:24:39.788340 state component/Data Collector on MS2: Stopped -> Starting (start)
-00:24:47.346993 state component/Log Server on MS2: Starting -> Running (started)
-00:24:47.346993 work client/Logging [computer/MS2]: not working -> working (all is there)
-00:24:48.028803 state component/Data Collector on MS2: Starting -> Waiting (started)
-00:25:05.816437 state component/Event Server on MS2: Starting -> Waiting (started)
-00:25:58.151817 state component/Management Server on MS2: Starting -> Running (started)
-00:25:58.151817 work client/Log in [computer/MS2]: not working -> working (all is there)
-00:25:58.151817 work client/Configuration [computer/MS2]: not working -> working (all is there)
-00:25:58.151817 work client/Reports [computer/MS2]: not working -> working (all is there)
-00:25:58.151817 work client/API [computer/MS2]: not working -> not working (the service does not work)
-00:26:03.034032 state component/API Gateway on MS2: Waiting -> Running (reconnected)
-00:26:03.034032 work client/API [computer/MS2]: not working -> working (all is there)
-00:26:03.310055 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:26:06.745475 state component/Data Collector on MS2: Waiting -> Running (reconnected)
-00:26:06.745475 work client/System monitor [computer/MS2]: not working -> working (all is there)
-00:26:16.449768 state component/Event Server on MS2: Waiting -> Running (reconnected)
-00:26:16.449768 work client/Events and alarms [computer/MS2]: not working -> working (all is there)
-00:26:17.238152 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:26:18.668052 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
-00:26:22.808105 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
-00:26:31.698256 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
-00:26:42.852650 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
-00:26:42.852650 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
+00:23:17.765511 wait pair-node/MS2 [instance/MSSQLSERVER]: (ServicePause) = 1407765511
+00:23:17.765511 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:23:17.765511 wait database/Surveillance: (analysis) = 1398852719
+00:23:17.765511 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:23:17.765511 wait database/Surveillance_IDP: (analysis) = 1400078899
+00:23:17.765511 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:23:17.765511 wait database/SurveillanceLogServerV2: (analysis) = 1399049270
+00:23:18.852719 wait database/Surveillance: 1057 -> - (redo) = 1398873859
+00:23:18.873859 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:23:18.873859 wait database/Surveillance: (undo) = 1404950470
+00:23:19.049270 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 1399273370
+00:23:19.273370 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:23:19.273370 wait database/SurveillanceLogServerV2: (undo) = 1406480891
+00:23:20.078899 wait database/Surveillance_IDP: 18875 -> - (redo) = 1400456399
+00:23:20.456399 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:23:20.456399 wait database/Surveillance_IDP: (undo) = 1407964602
+00:23:27.765511 wait pair-node/MS2 [component/Management Server]: (ServiceStartTime) = 1433868365
+00:23:47.189387 state component/Identity Provider on MS2: Waiting -> Running (reconnected)
+00:23:53.868365 wait pair-node/MS2 [component/Management Server]: (ServicePause) = 1443868365
+00:23:53.868365 state component/Management Server on MS2: Stopped -> Starting (start)
+00:24:01.295448 state component/Report Server on MS2: Waiting -> Running (reconnected)
+00:24:03.868365 wait pair-node/MS2: (ServiceStartTime) = 1459160964
+00:24:19.160964 state component/Event Server on MS2: Stopped -> Starting (start)
+00:24:19.160964 state component/Log Server on MS2: Stopped -> Starting (start)
+00:24:19.160964 state component/Data Collector on MS2: Stopped -> Starting (start)
+00:24:26.719617 state component/Log Server on MS2: Starting -> Running (started)
+00:24:26.719617 work client/Logging [computer/MS2]: not working -> working (all is there)
+00:24:27.401427 state component/Data Collector on MS2: Starting -> Waiting (started)
+00:24:45.189061 state component/Event Server on MS2: Starting -> Waiting (started)
+00:25:37.524441 state component/Management Server on MS2: Starting -> Running (started)
+00:25:37.524441 work client/Log in [computer/MS2]: not working -> working (all is there)
+00:25:37.524441 work client/Configuration [computer/MS2]: not working -> working (all is there)
+00:25:37.524441 work client/Reports [computer/MS2]: not working -> working (all is there)
+00:25:37.524441 work client/API [computer/MS2]: not working -> not working (the service does not work)
+00:25:42.406656 state component/API Gateway on MS2: Waiting -> Running (reconnected)
+00:25:42.406656 work client/API [computer/MS2]: not working -> working (all is there)
+00:25:42.682679 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:25:46.118099 state component/Data Collector on MS2: Waiting -> Running (reconnected)
+00:25:46.118099 work client/System monitor [computer/MS2]: not working -> working (all is there)
+00:25:55.822392 state component/Event Server on MS2: Waiting -> Running (reconnected)
+00:25:55.822392 work client/Events and alarms [computer/MS2]: not working -> working (all is there)
+00:25:56.610776 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:25:58.040676 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:26:02.180729 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
+00:26:11.070880 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
+00:26:22.225274 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
+00:26:22.225274 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)

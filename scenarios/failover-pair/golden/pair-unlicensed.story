@@ -38,76 +38,76 @@
 3d 00:00:00.000000 work client/Mobile and web: working -> not working (the service does not work)
 3d 00:00:00.000000 state component/Smart Client OPS1 on OPS1: Running -> Waiting (need-lost)
 3d 00:00:00.000000 state component/Management Client ADM1 on ADM1: Running -> Waiting (need-lost)
-3d 00:00:03.596810 wait pair-node/MS1 [instance/MSSQLSERVER]: (SqlStopTime) = 259217482657
-3d 00:00:17.482657 wait pair-node/MS1 [instance/MSSQLSERVER]: (ServicePause) = 259227482657
-3d 00:00:17.482657 state database/Surveillance: ONLINE -> OFFLINE (instance-ended)
-3d 00:00:17.482657 state database/Surveillance_IDP: ONLINE -> OFFLINE (instance-ended)
-3d 00:00:17.482657 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)
-3d 00:00:17.482657 state component/Identity Provider on MS1: Running -> Waiting (need-lost)
-3d 00:00:17.482657 state component/Report Server on MS1: Running -> Waiting (need-lost)
-3d 00:00:27.482657 wait pair-node/MS1 [component/IIS]: (ServicePause) = 259237482657
-3d 00:00:27.482657 state component/IIS on MS1: Running -> Stopped (stop)
-3d 00:00:27.482657 state component/Identity Provider on MS1: Waiting -> Stopped (stop)
-3d 00:00:27.482657 state component/API Gateway on MS1: Waiting -> Stopped (stop)
-3d 00:00:27.482657 state component/Service Channel on MS1: Running -> Stopped (stop)
-3d 00:00:27.482657 state component/Report Server on MS1: Waiting -> Stopped (stop)
-3d 00:00:37.482657 state pair-node/MS1: PRIM -> STOP (stop)
-3d 00:00:37.482657 state pair-node/MS2: SECOND -> ALONE (lead)
-3d 00:00:37.482657 wait pair-node/MS2: (PromotionTime) = 259242867150
-3d 00:00:37.482657 state pair-data/MS1: uptodate -> not uptodate (its partner is alone)
-3d 00:00:42.867150 wait pair-node/MS2 [component/IIS]: (StartTime) = 259250822313
-3d 00:00:42.867150 state component/IIS on MS2: Stopped -> Starting (start)
-3d 00:00:50.822313 wait pair-node/MS2 [instance/MSSQLSERVER]: (SqlStartTime) = 259293080158
-3d 00:00:50.822313 state component/IIS on MS2: Starting -> Running (started)
-3d 00:00:50.822313 state component/Identity Provider on MS2: Stopped -> Starting (start)
-3d 00:00:50.822313 state component/API Gateway on MS2: Stopped -> Starting (start)
-3d 00:00:50.822313 state component/Service Channel on MS2: Stopped -> Starting (start)
-3d 00:00:50.822313 state component/Report Server on MS2: Stopped -> Starting (start)
-3d 00:00:53.514692 state component/Service Channel on MS2: Starting -> Running (started)
-3d 00:01:02.389889 state component/API Gateway on MS2: Starting -> Waiting (started)
-3d 00:01:02.663094 state component/Report Server on MS2: Starting -> Waiting (started)
-3d 00:01:04.541862 state component/Identity Provider on MS2: Starting -> Waiting (started)
-3d 00:01:33.080158 wait pair-node/MS2 [instance/MSSQLSERVER]: (ServicePause) = 259303080158
-3d 00:01:33.080158 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-3d 00:01:33.080158 wait database/Surveillance: (analysis) = 259294167366
-3d 00:01:33.080158 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-3d 00:01:33.080158 wait database/Surveillance_IDP: (analysis) = 259295393546
-3d 00:01:33.080158 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-3d 00:01:33.080158 wait database/SurveillanceLogServerV2: (analysis) = 259294363917
-3d 00:01:34.167366 state database/Surveillance: RECOVERING -> ONLINE (analysed)
-3d 00:01:34.363917 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (analysed)
-3d 00:01:35.393546 state database/Surveillance_IDP: RECOVERING -> ONLINE (analysed)
-3d 00:01:43.080158 wait pair-node/MS2 [component/Management Server]: (ServiceStartTime) = 259329183012
-3d 00:02:02.126534 state component/Identity Provider on MS2: Waiting -> Running (reconnected)
-3d 00:02:09.183012 wait pair-node/MS2 [component/Management Server]: (ServicePause) = 259339183012
-3d 00:02:09.183012 state component/Management Server on MS2: Stopped -> Starting (start)
-3d 00:02:16.588955 state component/Report Server on MS2: Waiting -> Running (reconnected)
-3d 00:02:19.183012 wait pair-node/MS2: (ServiceStartTime) = 259354475611
-3d 00:02:34.475611 state component/Event Server on MS2: Stopped -> Starting (start)
-3d 00:02:34.475611 state component/Log Server on MS2: Stopped -> Starting (start)
-3d 00:02:34.475611 state component/Data Collector on MS2: Stopped -> Starting (start)
-3d 00:02:42.034264 state component/Log Server on MS2: Starting -> Running (started)
-3d 00:02:42.034264 work client/Logging [computer/MS2]: not working -> working (all is there)
-3d 00:02:42.716074 state component/Data Collector on MS2: Starting -> Waiting (started)
-3d 00:03:00.503708 state component/Event Server on MS2: Starting -> Waiting (started)
-3d 00:03:52.839088 state component/Management Server on MS2: Starting -> Running (started)
-3d 00:03:52.839088 work client/Log in [computer/MS2]: not working -> working (all is there)
-3d 00:03:52.839088 work client/Configuration [computer/MS2]: not working -> working (all is there)
-3d 00:03:52.839088 work client/Reports [computer/MS2]: not working -> working (all is there)
-3d 00:03:52.839088 work client/API [computer/MS2]: not working -> not working (the service does not work)
-3d 00:03:57.721303 state component/API Gateway on MS2: Waiting -> Running (reconnected)
-3d 00:03:57.721303 work client/API [computer/MS2]: not working -> working (all is there)
-3d 00:03:57.997326 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-3d 00:04:01.432746 state component/Data Collector on MS2: Waiting -> Running (reconnected)
-3d 00:04:01.432746 work client/System monitor [computer/MS2]: not working -> working (all is there)
-3d 00:04:11.137039 state component/Event Server on MS2: Waiting -> Running (reconnected)
-3d 00:04:11.137039 work client/Events and alarms [computer/MS2]: not working -> working (all is there)
-3d 00:04:11.925423 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-3d 00:04:13.355323 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
-3d 00:04:17.495376 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
-3d 00:04:26.385527 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
-3d 00:04:37.539921 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
-3d 00:04:37.539921 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
+3d 00:00:03.596810 wait pair-node/MS1 [instance/MSSQLSERVER]: (SqlStopTime) = 259206480457
+3d 00:00:06.480457 wait pair-node/MS1 [instance/MSSQLSERVER]: (ServicePause) = 259216480457
+3d 00:00:06.480457 state database/Surveillance: ONLINE -> OFFLINE (instance-ended)
+3d 00:00:06.480457 state database/Surveillance_IDP: ONLINE -> OFFLINE (instance-ended)
+3d 00:00:06.480457 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)
+3d 00:00:06.480457 state component/Identity Provider on MS1: Running -> Waiting (need-lost)
+3d 00:00:06.480457 state component/Report Server on MS1: Running -> Waiting (need-lost)
+3d 00:00:16.480457 wait pair-node/MS1 [component/IIS]: (ServicePause) = 259226480457
+3d 00:00:16.480457 state component/IIS on MS1: Running -> Stopped (stop)
+3d 00:00:16.480457 state component/Identity Provider on MS1: Waiting -> Stopped (stop)
+3d 00:00:16.480457 state component/API Gateway on MS1: Waiting -> Stopped (stop)
+3d 00:00:16.480457 state component/Service Channel on MS1: Running -> Stopped (stop)
+3d 00:00:16.480457 state component/Report Server on MS1: Waiting -> Stopped (stop)
+3d 00:00:26.480457 state pair-node/MS1: PRIM -> STOP (stop)
+3d 00:00:26.480457 state pair-node/MS2: SECOND -> ALONE (lead)
+3d 00:00:26.480457 wait pair-node/MS2: (PromotionTime) = 259231864950
+3d 00:00:26.480457 state pair-data/MS1: uptodate -> not uptodate (its partner is alone)
+3d 00:00:31.864950 wait pair-node/MS2 [component/IIS]: (StartTime) = 259239820113
+3d 00:00:31.864950 state component/IIS on MS2: Stopped -> Starting (start)
+3d 00:00:39.820113 wait pair-node/MS2 [instance/MSSQLSERVER]: (SqlStartTime) = 259261450582
+3d 00:00:39.820113 state component/IIS on MS2: Starting -> Running (started)
+3d 00:00:39.820113 state component/Identity Provider on MS2: Stopped -> Starting (start)
+3d 00:00:39.820113 state component/API Gateway on MS2: Stopped -> Starting (start)
+3d 00:00:39.820113 state component/Service Channel on MS2: Stopped -> Starting (start)
+3d 00:00:39.820113 state component/Report Server on MS2: Stopped -> Starting (start)
+3d 00:00:42.512492 state component/Service Channel on MS2: Starting -> Running (started)
+3d 00:00:51.387689 state component/API Gateway on MS2: Starting -> Waiting (started)
+3d 00:00:51.660894 state component/Report Server on MS2: Starting -> Waiting (started)
+3d 00:00:53.539662 state component/Identity Provider on MS2: Starting -> Waiting (started)
+3d 00:01:01.450582 wait pair-node/MS2 [instance/MSSQLSERVER]: (ServicePause) = 259271450582
+3d 00:01:01.450582 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+3d 00:01:01.450582 wait database/Surveillance: (analysis) = 259262537790
+3d 00:01:01.450582 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+3d 00:01:01.450582 wait database/Surveillance_IDP: (analysis) = 259263763970
+3d 00:01:01.450582 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+3d 00:01:01.450582 wait database/SurveillanceLogServerV2: (analysis) = 259262734341
+3d 00:01:02.537790 state database/Surveillance: RECOVERING -> ONLINE (analysed)
+3d 00:01:02.734341 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (analysed)
+3d 00:01:03.763970 state database/Surveillance_IDP: RECOVERING -> ONLINE (analysed)
+3d 00:01:11.450582 wait pair-node/MS2 [component/Management Server]: (ServiceStartTime) = 259297553436
+3d 00:01:30.496958 state component/Identity Provider on MS2: Waiting -> Running (reconnected)
+3d 00:01:37.553436 wait pair-node/MS2 [component/Management Server]: (ServicePause) = 259307553436
+3d 00:01:37.553436 state component/Management Server on MS2: Stopped -> Starting (start)
+3d 00:01:44.959379 state component/Report Server on MS2: Waiting -> Running (reconnected)
+3d 00:01:47.553436 wait pair-node/MS2: (ServiceStartTime) = 259322846035
+3d 00:02:02.846035 state component/Event Server on MS2: Stopped -> Starting (start)
+3d 00:02:02.846035 state component/Log Server on MS2: Stopped -> Starting (start)
+3d 00:02:02.846035 state component/Data Collector on MS2: Stopped -> Starting (start)
+3d 00:02:10.404688 state component/Log Server on MS2: Starting -> Running (started)
+3d 00:02:10.404688 work client/Logging [computer/MS2]: not working -> working (all is there)
+3d 00:02:11.086498 state component/Data Collector on MS2: Starting -> Waiting (started)
+3d 00:02:28.874132 state component/Event Server on MS2: Starting -> Waiting (started)
+3d 00:03:21.209512 state component/Management Server on MS2: Starting -> Running (started)
+3d 00:03:21.209512 work client/Log in [computer/MS2]: not working -> working (all is there)
+3d 00:03:21.209512 work client/Configuration [computer/MS2]: not working -> working (all is there)
+3d 00:03:21.209512 work client/Reports [computer/MS2]: not working -> working (all is there)
+3d 00:03:21.209512 work client/API [computer/MS2]: not working -> not working (the service does not work)
+3d 00:03:26.091727 state component/API Gateway on MS2: Waiting -> Running (reconnected)
+3d 00:03:26.091727 work client/API [computer/MS2]: not working -> working (all is there)
+3d 00:03:26.367750 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+3d 00:03:29.803170 state component/Data Collector on MS2: Waiting -> Running (reconnected)
+3d 00:03:29.803170 work client/System monitor [computer/MS2]: not working -> working (all is there)
+3d 00:03:39.507463 state component/Event Server on MS2: Waiting -> Running (reconnected)
+3d 00:03:39.507463 work client/Events and alarms [computer/MS2]: not working -> working (all is there)
+3d 00:03:40.295847 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+3d 00:03:41.725747 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+3d 00:03:45.865800 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
+3d 00:03:54.755951 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
+3d 00:04:05.910345 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
+3d 00:04:05.910345 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
 3d 00:12:45.536139 detect pair-node/MS2: (licence)
 3d 00:12:45.536139 wait pair-node/MS2 [component/Management Server]: (ServiceStopTime) = 259969229025
 3d 00:12:45.536139 work client/Log in: working -> not working (no Management Server that works answers at its address)
@@ -133,17 +133,17 @@
 3d 00:12:45.536139 work client/Mobile and web: working -> not working (the service does not work)
 3d 00:12:45.536139 state component/Smart Client OPS1 on OPS1: Running -> Waiting (need-lost)
 3d 00:12:45.536139 state component/Management Client ADM1 on ADM1: Running -> Waiting (need-lost)
-3d 00:12:49.229025 wait pair-node/MS2 [instance/MSSQLSERVER]: (SqlStopTime) = 259983206554
-3d 00:13:03.206554 wait pair-node/MS2 [instance/MSSQLSERVER]: (ServicePause) = 259993206554
-3d 00:13:03.206554 state database/Surveillance: ONLINE -> OFFLINE (instance-ended)
-3d 00:13:03.206554 state database/Surveillance_IDP: ONLINE -> OFFLINE (instance-ended)
-3d 00:13:03.206554 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)
-3d 00:13:03.206554 state component/Identity Provider on MS2: Running -> Waiting (need-lost)
-3d 00:13:03.206554 state component/Report Server on MS2: Running -> Waiting (need-lost)
-3d 00:13:13.206554 wait pair-node/MS2 [component/IIS]: (ServicePause) = 260003206554
-3d 00:13:13.206554 state component/IIS on MS2: Running -> Stopped (stop)
-3d 00:13:13.206554 state component/Identity Provider on MS2: Waiting -> Stopped (stop)
-3d 00:13:13.206554 state component/API Gateway on MS2: Waiting -> Stopped (stop)
-3d 00:13:13.206554 state component/Service Channel on MS2: Running -> Stopped (stop)
-3d 00:13:13.206554 state component/Report Server on MS2: Waiting -> Stopped (stop)
-3d 00:13:23.206554 state pair-node/MS2: ALONE -> STOP (stop)
+3d 00:12:49.229025 wait pair-node/MS2 [instance/MSSQLSERVER]: (SqlStopTime) = 259972128292
+3d 00:12:52.128292 wait pair-node/MS2 [instance/MSSQLSERVER]: (ServicePause) = 259982128292
+3d 00:12:52.128292 state database/Surveillance: ONLINE -> OFFLINE (instance-ended)
+3d 00:12:52.128292 state database/Surveillance_IDP: ONLINE -> OFFLINE (instance-ended)
+3d 00:12:52.128292 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)
+3d 00:12:52.128292 state component/Identity Provider on MS2: Running -> Waiting (need-lost)
+3d 00:12:52.128292 state component/Report Server on MS2: Running -> Waiting (need-lost)
+3d 00:13:02.128292 wait pair-node/MS2 [component/IIS]: (ServicePause) = 259992128292
+3d 00:13:02.128292 state component/IIS on MS2: Running -> Stopped (stop)
+3d 00:13:02.128292 state component/Identity Provider on MS2: Waiting -> Stopped (stop)
+3d 00:13:02.128292 state component/API Gateway on MS2: Waiting -> Stopped (stop)
+3d 00:13:02.128292 state component/Service Channel on MS2: Running -> Stopped (stop)
+3d 00:13:02.128292 state component/Report Server on MS2: Waiting -> Stopped (stop)
+3d 00:13:12.128292 state pair-node/MS2: ALONE -> STOP (stop)

@@ -130,6 +130,30 @@
 00:11:00.000000 work resource/Milestone XProtect Data Collector [node/N1]: working -> not working (host)
 00:11:00.000000 state component/IIS on N1: Running -> Waiting (need-lost)
 00:11:00.000000 state component/Service Channel on N1: Running -> Waiting (need-lost)
+00:11:05.206193 state resource/SQL Server: OnlinePending -> Online (call-done)
+00:11:05.206193 work resource/SQL Server [node/N2]: not working -> working (started)
+00:11:05.206193 state group/SQL Server: Pending -> PartialOnline (resources)
+00:11:05.206193 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
+00:11:05.206193 state group/SQL Server: PartialOnline -> Pending (resources)
+00:11:05.206193 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:11:05.206193 wait database/Surveillance: (analysis) = 666293401
+00:11:05.206193 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:11:05.206193 wait database/Surveillance_IDP: (analysis) = 667519581
+00:11:05.206193 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:11:05.206193 wait database/SurveillanceLogServerV2: (analysis) = 666489952
+00:11:06.293401 wait database/Surveillance: 18557 -> - (redo) = 666664541
+00:11:06.489952 wait database/SurveillanceLogServerV2: 28705 -> - (redo) = 667064052
+00:11:06.664541 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:11:06.664541 wait database/Surveillance: (undo) = 672741152
+00:11:07.064052 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:11:07.064052 wait database/SurveillanceLogServerV2: (undo) = 674271573
+00:11:07.519581 wait database/Surveillance_IDP: 6375 -> - (redo) = 667647081
+00:11:07.647081 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:11:07.647081 wait database/Surveillance_IDP: (undo) = 675155284
+00:11:08.495739 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
+00:11:08.495739 work resource/SQL Server Agent [node/N2]: not working -> working (started)
+00:11:08.495739 state group/SQL Server: Pending -> Online (resources)
+00:11:08.495739 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
 00:11:20.459714 detect node/N2 [node/N1]: route/N1 - Public | N2 - Public -> - (heartbeat) = 659459714
 00:11:20.459714 state route/N1 - Public | N2 - Public: Up -> Down (threshold)
 00:11:20.459714 state interface/N1 - Public: Up -> Failed (interface)
@@ -181,30 +205,7 @@
 00:11:26.607291 state group/Management Server: PartialOnline -> Pending (resources)
 00:11:26.607291 state resource/Milestone XProtect Log Server: Offline -> OnlinePending (bring-online)
 00:11:26.607291 state resource/Milestone XProtect Data Collector: Offline -> OnlinePending (bring-online)
-00:11:26.726948 state resource/SQL Server: OnlinePending -> Online (call-done)
-00:11:26.726948 work resource/SQL Server [node/N2]: not working -> working (started)
-00:11:26.726948 state group/SQL Server: Pending -> PartialOnline (resources)
-00:11:26.726948 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
-00:11:26.726948 state group/SQL Server: PartialOnline -> Pending (resources)
-00:11:26.726948 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:11:26.726948 wait database/Surveillance: (analysis) = 687814156
-00:11:26.726948 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:11:26.726948 wait database/Surveillance_IDP: (analysis) = 689040336
-00:11:26.726948 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:11:26.726948 wait database/SurveillanceLogServerV2: (analysis) = 688010707
-00:11:27.814156 wait database/Surveillance: 18557 -> - (redo) = 688185296
-00:11:28.010707 wait database/SurveillanceLogServerV2: 28705 -> - (redo) = 688584807
-00:11:28.185296 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:11:28.185296 wait database/Surveillance: (undo) = 694261907
-00:11:28.584807 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:11:28.584807 wait database/SurveillanceLogServerV2: (undo) = 695792328
-00:11:29.040336 wait database/Surveillance_IDP: 6375 -> - (redo) = 689167836
-00:11:29.167836 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:11:29.167836 wait database/Surveillance_IDP: (undo) = 696676039
-00:11:30.016494 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
-00:11:30.016494 work resource/SQL Server Agent [node/N2]: not working -> working (started)
-00:11:30.016494 state group/SQL Server: Pending -> Online (resources)
-00:11:30.016494 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
+00:11:33.316778 state component/Identity Provider on N2: Waiting -> Running (reconnected)
 00:11:38.096985 state resource/Milestone XProtect Management Server: OnlinePending -> Online (call-done)
 00:11:38.096985 work resource/Milestone XProtect Management Server [node/N2]: not working -> working (started)
 00:11:38.096985 state resource/Milestone XProtect Event Server: Offline -> OnlinePending (bring-online)
@@ -220,7 +221,6 @@
 00:11:50.240905 state group/Management Server: Pending -> Online (resources)
 00:11:50.240905 event node/N2 [group/Management Server]: Operational info -> - (the role is online) = 1201
 00:11:50.240905 state component/Log Server on N2: Stopped -> Starting (start)
-00:11:54.837533 state component/Identity Provider on N2: Waiting -> Running (reconnected)
 00:11:54.917541 state component/Log Server on N2: Starting -> Running (started)
 00:11:54.917541 work client/Logging [node/N2]: not working -> working (all is there)
 00:11:59.582570 state component/Data Collector on N2: Starting -> Waiting (started)

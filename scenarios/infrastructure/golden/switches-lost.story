@@ -244,46 +244,45 @@
 00:20:25.927217 work resource/Milestone XProtect Management Server [node/N1]: not working -> working (started)
 00:20:25.927217 state resource/Milestone XProtect Event Server: Offline -> OnlinePending (bring-online)
 00:20:25.927217 state component/Management Server on N1: Stopped -> Starting (start)
+00:20:33.785766 state resource/SQL Server: OnlinePending -> Online (call-done)
+00:20:33.785766 work resource/SQL Server [node/N2]: not working -> working (started)
+00:20:33.785766 state group/SQL Server: Pending -> PartialOnline (resources)
+00:20:33.785766 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
+00:20:33.785766 state group/SQL Server: PartialOnline -> Pending (resources)
+00:20:33.785766 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:20:33.785766 wait database/Surveillance: (analysis) = 1234872974
+00:20:33.785766 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:20:33.785766 wait database/Surveillance_IDP: (analysis) = 1236099154
+00:20:33.785766 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:20:33.785766 wait database/SurveillanceLogServerV2: (analysis) = 1235069525
 00:20:33.890874 state resource/Milestone XProtect Event Server: OnlinePending -> Online (call-done)
 00:20:33.890874 work resource/Milestone XProtect Event Server [node/N1]: not working -> working (started)
 00:20:33.890874 state component/Event Server on N1: Stopped -> Starting (start)
+00:20:34.872974 wait database/Surveillance: 2841 -> - (redo) = 1234929794
+00:20:34.929794 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:20:34.929794 wait database/Surveillance: (undo) = 1241006405
+00:20:35.069525 wait database/SurveillanceLogServerV2: 12990 -> - (redo) = 1235329325
+00:20:35.329325 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:20:35.329325 wait database/SurveillanceLogServerV2: (undo) = 1242536846
+00:20:36.099154 wait database/Surveillance_IDP: 20659 -> - (redo) = 1236512334
 00:20:36.374254 state resource/Milestone XProtect Data Collector: OnlinePending -> Online (call-done)
 00:20:36.374254 work resource/Milestone XProtect Data Collector [node/N1]: not working -> working (started)
 00:20:36.374254 state component/Data Collector on N1: Stopped -> Starting (start)
+00:20:36.512334 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:20:36.512334 wait database/Surveillance_IDP: (undo) = 1244020537
+00:20:37.075312 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
+00:20:37.075312 work resource/SQL Server Agent [node/N2]: not working -> working (started)
+00:20:37.075312 state group/SQL Server: Pending -> Online (resources)
 00:20:38.071137 state resource/Milestone XProtect Log Server: OnlinePending -> Online (call-done)
 00:20:38.071137 work resource/Milestone XProtect Log Server [node/N1]: not working -> working (started)
 00:20:38.071137 state group/Management Server: Pending -> Online (resources)
 00:20:38.071137 state component/Log Server on N1: Stopped -> Starting (start)
 00:20:44.273581 state component/Data Collector on N1: Starting -> Waiting (started)
-00:20:47.687319 state component/Log Server on N1: Starting -> Waiting (started)
-00:20:55.306521 state resource/SQL Server: OnlinePending -> Online (call-done)
-00:20:55.306521 work resource/SQL Server [node/N2]: not working -> working (started)
-00:20:55.306521 state group/SQL Server: Pending -> PartialOnline (resources)
-00:20:55.306521 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
-00:20:55.306521 state group/SQL Server: PartialOnline -> Pending (resources)
-00:20:55.306521 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:20:55.306521 wait database/Surveillance: (analysis) = 1256393729
-00:20:55.306521 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:20:55.306521 wait database/Surveillance_IDP: (analysis) = 1257619909
-00:20:55.306521 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:20:55.306521 wait database/SurveillanceLogServerV2: (analysis) = 1256590280
-00:20:56.393729 wait database/Surveillance: 2841 -> - (redo) = 1256450549
-00:20:56.450549 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:20:56.450549 wait database/Surveillance: (undo) = 1262527160
-00:20:56.590280 wait database/SurveillanceLogServerV2: 12990 -> - (redo) = 1256850080
-00:20:56.850080 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:20:56.850080 wait database/SurveillanceLogServerV2: (undo) = 1264057601
-00:20:57.619909 wait database/Surveillance_IDP: 20659 -> - (redo) = 1258033089
-00:20:58.033089 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:20:58.033089 wait database/Surveillance_IDP: (undo) = 1265541292
-00:20:58.596067 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
-00:20:58.596067 work resource/SQL Server Agent [node/N2]: not working -> working (started)
-00:20:58.596067 state group/SQL Server: Pending -> Online (resources)
+00:20:47.687319 state component/Log Server on N1: Starting -> Running (started)
+00:20:47.687319 work client/Logging [node/N1]: not working -> working (all is there)
+00:21:00.237544 state component/Identity Provider on N1: Waiting -> Running (reconnected)
+00:21:02.182031 state component/Identity Provider on N2: Waiting -> Running (reconnected)
 00:21:05.191031 state component/Event Server on N1: Starting -> Waiting (started)
-00:21:21.758299 state component/Identity Provider on N1: Waiting -> Running (reconnected)
-00:21:23.702786 state component/Identity Provider on N2: Waiting -> Running (reconnected)
-00:21:24.724576 state component/Log Server on N1: Waiting -> Running (reconnected)
-00:21:24.724576 work client/Logging [node/N1]: not working -> working (all is there)
 00:21:39.025690 state component/Management Server on N1: Starting -> Running (started)
 00:21:39.025690 work client/Log in [node/N1]: not working -> working (all is there)
 00:21:39.025690 work client/Configuration [node/N1]: not working -> working (all is there)

@@ -158,48 +158,45 @@
 00:10:30.179686 state resource/Milestone XProtect Data Collector: OnlinePending -> Online (call-done)
 00:10:30.179686 work resource/Milestone XProtect Data Collector [node/N2]: not working -> working (started)
 00:10:30.179686 state component/Data Collector on N2: Stopped -> Starting (start)
+00:10:31.547015 state resource/SQL Server: OnlinePending -> Online (call-done)
+00:10:31.547015 work resource/SQL Server [node/N2]: not working -> working (started)
+00:10:31.547015 state group/SQL Server: Pending -> PartialOnline (resources)
+00:10:31.547015 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
+00:10:31.547015 state group/SQL Server: PartialOnline -> Pending (resources)
+00:10:31.547015 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:10:31.547015 wait database/Surveillance: (analysis) = 632634223
+00:10:31.547015 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:10:31.547015 wait database/Surveillance_IDP: (analysis) = 633860403
+00:10:31.547015 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:10:31.547015 wait database/SurveillanceLogServerV2: (analysis) = 632830774
 00:10:31.876569 state resource/Milestone XProtect Log Server: OnlinePending -> Online (call-done)
 00:10:31.876569 work resource/Milestone XProtect Log Server [node/N2]: not working -> working (started)
 00:10:31.876569 state group/Management Server: Pending -> Online (resources)
 00:10:31.876569 event node/N2 [group/Management Server]: Operational info -> - (the role is online) = 1201
 00:10:31.876569 state component/Log Server on N2: Stopped -> Starting (start)
-00:10:36.553205 state component/Log Server on N2: Starting -> Waiting (started)
+00:10:32.634223 wait database/Surveillance: 2841 -> - (redo) = 632691043
+00:10:32.691043 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:10:32.691043 wait database/Surveillance: (undo) = 638767654
+00:10:32.830774 wait database/SurveillanceLogServerV2: 12990 -> - (redo) = 633090574
+00:10:33.090574 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:10:33.090574 wait database/SurveillanceLogServerV2: (undo) = 640298095
+00:10:33.860403 wait database/Surveillance_IDP: 20659 -> - (redo) = 634273583
+00:10:34.273583 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:10:34.273583 wait database/Surveillance_IDP: (undo) = 641781786
+00:10:34.836561 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
+00:10:34.836561 work resource/SQL Server Agent [node/N2]: not working -> working (started)
+00:10:34.836561 state group/SQL Server: Pending -> Online (resources)
+00:10:34.836561 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
+00:10:36.553205 state component/Log Server on N2: Starting -> Running (started)
+00:10:36.553205 work client/Logging [node/N2]: not working -> working (all is there)
 00:10:41.218234 state component/Data Collector on N2: Starting -> Waiting (started)
 00:10:49.324762 state component/Event Server on N2: Starting -> Waiting (started)
-00:10:53.067770 state resource/SQL Server: OnlinePending -> Online (call-done)
-00:10:53.067770 work resource/SQL Server [node/N2]: not working -> working (started)
-00:10:53.067770 state group/SQL Server: Pending -> PartialOnline (resources)
-00:10:53.067770 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
-00:10:53.067770 state group/SQL Server: PartialOnline -> Pending (resources)
-00:10:53.067770 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:10:53.067770 wait database/Surveillance: (analysis) = 654154978
-00:10:53.067770 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:10:53.067770 wait database/Surveillance_IDP: (analysis) = 655381158
-00:10:53.067770 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:10:53.067770 wait database/SurveillanceLogServerV2: (analysis) = 654351529
-00:10:54.154978 wait database/Surveillance: 2841 -> - (redo) = 654211798
-00:10:54.211798 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:10:54.211798 wait database/Surveillance: (undo) = 660288409
-00:10:54.351529 wait database/SurveillanceLogServerV2: 12990 -> - (redo) = 654611329
-00:10:54.611329 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:10:54.611329 wait database/SurveillanceLogServerV2: (undo) = 661818850
-00:10:55.381158 wait database/Surveillance_IDP: 20659 -> - (redo) = 655794338
-00:10:55.794338 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:10:55.794338 wait database/Surveillance_IDP: (undo) = 663302541
-00:10:56.357316 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
-00:10:56.357316 work resource/SQL Server Agent [node/N2]: not working -> working (started)
-00:10:56.357316 state group/SQL Server: Pending -> Online (resources)
-00:10:56.357316 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
+00:10:59.943280 state component/Identity Provider on N2: Waiting -> Running (reconnected)
 00:11:18.087344 state component/Management Server on N2: Starting -> Running (started)
-00:11:18.087344 work client/Log in [node/N2]: not working -> not working (the Identity Provider does not work)
-00:11:18.087344 work client/Configuration [node/N2]: not working -> not working (the Identity Provider does not work)
+00:11:18.087344 work client/Log in [node/N2]: not working -> working (all is there)
+00:11:18.087344 work client/Configuration [node/N2]: not working -> working (all is there)
 00:11:18.087344 work client/API [node/N2]: not working -> not working (the service does not work)
-00:11:21.464035 state component/Identity Provider on N2: Waiting -> Running (reconnected)
-00:11:21.464035 work client/Log in [node/N2]: not working -> working (all is there)
-00:11:21.464035 work client/Configuration [node/N2]: not working -> working (all is there)
 00:11:23.245582 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:11:24.733599 state component/Log Server on N2: Waiting -> Running (reconnected)
-00:11:24.733599 work client/Logging [node/N2]: not working -> working (all is there)
 00:11:26.038740 state component/Data Collector on N2: Waiting -> Running (reconnected)
 00:11:26.038740 work client/System monitor [node/N2]: not working -> working (all is there)
 00:11:29.697865 state component/API Gateway on N2: Waiting -> Running (reconnected)

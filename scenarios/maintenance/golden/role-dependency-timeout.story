@@ -117,6 +117,15 @@
 00:21:34.527428 event node/Cluster2 [group/Cluster Group]: Operational info -> - (the role is online) = 1201
 00:21:47.549101 state host/Cluster1: Booting -> Running (booted)
 00:21:47.549101 state service/Cluster1: Stopped -> Starting (start)
+00:21:54.251802 state resource/SQL Server: OnlinePending -> Failed (call-done)
+00:21:54.251802 detect resource/SQL Server [node/Cluster2]: (call) = 1314251802
+00:21:54.251802 event node/Cluster2 [resource/SQL Server]: System error -> - (the service could not be started) = 1041
+00:21:54.251802 event node/Cluster2 [resource/SQL Server]: System error -> - (a resource of a role failed) = 1069
+00:21:54.251802 count resource/SQL Server: 1 -> allowed (RestartThreshold) = 1
+00:21:54.251802 wait resource/SQL Server: (RestartDelay) = 1314751802
+00:21:54.251802 state group/SQL Server (SQLCLUSTER): Pending -> Failed (resources)
+00:21:54.751802 state resource/SQL Server: Failed -> OnlinePending (restart)
+00:21:54.751802 state group/SQL Server (SQLCLUSTER): Failed -> Pending (resources)
 00:21:55.204657 state service/Cluster1: Starting -> Joining (loaded)
 00:21:55.204657 state node/Cluster1: Down -> Joining (membership)
 00:21:58.827211 state service/Cluster1: Joining -> Running (joined)
@@ -129,71 +138,62 @@
 00:21:58.827211 state interface/Cluster1 - Public: Unavailable -> Up (interface)
 00:21:58.827211 state interface/Cluster1 - Heartbeat: Unavailable -> Up (interface)
 00:21:58.827211 state interface/Cluster1 - iSCSI: Unavailable -> Up (interface)
-00:22:15.772557 state resource/SQL Server: OnlinePending -> Failed (call-done)
-00:22:15.772557 detect resource/SQL Server [node/Cluster2]: (call) = 1335772557
-00:22:15.772557 event node/Cluster2 [resource/SQL Server]: System error -> - (the service could not be started) = 1041
-00:22:15.772557 event node/Cluster2 [resource/SQL Server]: System error -> - (a resource of a role failed) = 1069
-00:22:15.772557 count resource/SQL Server: 1 -> allowed (RestartThreshold) = 1
-00:22:15.772557 wait resource/SQL Server: (RestartDelay) = 1336272557
-00:22:15.772557 state group/SQL Server (SQLCLUSTER): Pending -> Failed (resources)
-00:22:16.272557 state resource/SQL Server: Failed -> OnlinePending (restart)
-00:22:16.272557 state group/SQL Server (SQLCLUSTER): Failed -> Pending (resources)
-00:22:53.833095 state resource/SQL Server: OnlinePending -> Failed (call-done)
-00:22:53.833095 detect resource/SQL Server [node/Cluster2]: (call) = 1373833095
-00:22:53.833095 event node/Cluster2 [resource/SQL Server]: System error -> - (the service could not be started) = 1041
-00:22:53.833095 event node/Cluster2 [resource/SQL Server]: System error -> - (a resource of a role failed) = 1069
-00:22:53.833095 count resource/SQL Server: 1 -> refused (RestartThreshold) = 1
-00:22:53.833095 state group/SQL Server (SQLCLUSTER): Pending -> Failed (resources)
-00:22:53.833095 count group/SQL Server (SQLCLUSTER): 1 -> allowed (FailoverThreshold) = 1
-00:22:53.833095 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (failover of the role) = 1153
-00:22:53.833095 state resource/SQL Network Name (SQL2016Cluster): Online -> OfflinePending (take-offline)
-00:22:53.833095 work resource/SQL Network Name (SQL2016Cluster) [node/Cluster2]: working -> not working (stopped)
-00:22:53.833095 state resource/Cluster Disk 2: Online -> OfflinePending (take-offline)
-00:22:53.833095 work resource/Cluster Disk 2 [node/Cluster2]: working -> not working (stopped)
-00:22:54.133095 state resource/SQL Network Name (SQL2016Cluster): OfflinePending -> Offline (call-done)
-00:22:54.133095 state resource/SQL IP Address 1: Online -> OfflinePending (take-offline)
-00:22:54.133095 work resource/SQL IP Address 1 [node/Cluster2]: working -> not working (stopped)
-00:22:54.333095 state resource/SQL IP Address 1: OfflinePending -> Offline (call-done)
-00:22:55.221976 state resource/Cluster Disk 2: OfflinePending -> Offline (call-done)
-00:22:55.221976 reserve disk/Data: node/Cluster2 -> - (release)
-00:22:55.221976 owner group/SQL Server (SQLCLUSTER): node/Cluster2 -> node/Cluster1 (Failover) = 1
-00:22:55.221976 event node/Cluster1 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role moves) = 1641
-00:22:55.221976 event node/Cluster1 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (bringing the role online) = 1200
-00:22:55.221976 state resource/SQL Server: Failed -> Offline (moved-away)
-00:22:55.221976 state group/SQL Server (SQLCLUSTER): Failed -> Offline (resources)
-00:22:55.221976 state resource/SQL IP Address 1: Offline -> OnlinePending (bring-online)
-00:22:55.221976 state group/SQL Server (SQLCLUSTER): Offline -> Pending (resources)
-00:22:55.221976 state resource/Cluster Disk 2: Offline -> OnlinePending (bring-online)
-00:22:55.221976 reserve disk/Data: - -> node/Cluster1 (reserve)
-00:22:56.251790 state resource/SQL IP Address 1: OnlinePending -> Online (call-done)
-00:22:56.251790 work resource/SQL IP Address 1 [node/Cluster1]: not working -> working (started)
-00:22:56.251790 state resource/SQL Network Name (SQL2016Cluster): Offline -> OnlinePending (bring-online)
-00:22:58.150941 state resource/Cluster Disk 2: OnlinePending -> Online (call-done)
-00:22:58.150941 work resource/Cluster Disk 2 [node/Cluster1]: not working -> working (started)
-00:22:58.269082 state resource/SQL Network Name (SQL2016Cluster): OnlinePending -> Online (call-done)
-00:22:58.269082 work resource/SQL Network Name (SQL2016Cluster) [node/Cluster1]: not working -> working (started)
-00:22:58.269082 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
-00:22:58.269082 state resource/SQL Server: Offline -> OnlinePending (bring-online)
-00:22:58.269082 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
-00:23:12.108069 state resource/SQL Server: OnlinePending -> Failed (call-done)
-00:23:12.108069 detect resource/SQL Server [node/Cluster1]: (call) = 1392108069
-00:23:12.108069 event node/Cluster1 [resource/SQL Server]: System error -> - (the service could not be started) = 1041
-00:23:12.108069 event node/Cluster1 [resource/SQL Server]: System error -> - (a resource of a role failed) = 1069
-00:23:12.108069 count resource/SQL Server: 1 -> allowed (RestartThreshold) = 1
-00:23:12.108069 wait resource/SQL Server: (RestartDelay) = 1392608069
-00:23:12.108069 state group/SQL Server (SQLCLUSTER): Pending -> Failed (resources)
-00:23:12.608069 state resource/SQL Server: Failed -> OnlinePending (restart)
-00:23:12.608069 state group/SQL Server (SQLCLUSTER): Failed -> Pending (resources)
-00:24:04.678718 state resource/SQL Server: OnlinePending -> Failed (call-done)
-00:24:04.678718 detect resource/SQL Server [node/Cluster1]: (call) = 1444678718
-00:24:04.678718 event node/Cluster1 [resource/SQL Server]: System error -> - (the service could not be started) = 1041
-00:24:04.678718 event node/Cluster1 [resource/SQL Server]: System error -> - (a resource of a role failed) = 1069
-00:24:04.678718 count resource/SQL Server: 1 -> refused (RestartThreshold) = 1
-00:24:04.678718 state group/SQL Server (SQLCLUSTER): Pending -> Failed (resources)
-00:24:04.678718 count group/SQL Server (SQLCLUSTER): 1 -> refused (FailoverThreshold) = 1
-00:24:04.678718 event node/Cluster1 [group/SQL Server (SQLCLUSTER)]: System error -> - (the role used up its failover threshold and is left failed) = 1254
-00:24:04.678718 event node/Cluster1 [group/SQL Server (SQLCLUSTER)]: System error -> - (the role could not be brought completely online or offline) = 1205
-00:24:04.678718 wait resource/SQL Server: (RetryPeriodOnFailure) = 5044678718
+00:22:06.204221 state resource/SQL Server: OnlinePending -> Failed (call-done)
+00:22:06.204221 detect resource/SQL Server [node/Cluster2]: (call) = 1326204221
+00:22:06.204221 event node/Cluster2 [resource/SQL Server]: System error -> - (the service could not be started) = 1041
+00:22:06.204221 event node/Cluster2 [resource/SQL Server]: System error -> - (a resource of a role failed) = 1069
+00:22:06.204221 count resource/SQL Server: 1 -> refused (RestartThreshold) = 1
+00:22:06.204221 state group/SQL Server (SQLCLUSTER): Pending -> Failed (resources)
+00:22:06.204221 count group/SQL Server (SQLCLUSTER): 1 -> allowed (FailoverThreshold) = 1
+00:22:06.204221 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (failover of the role) = 1153
+00:22:06.204221 state resource/SQL Network Name (SQL2016Cluster): Online -> OfflinePending (take-offline)
+00:22:06.204221 work resource/SQL Network Name (SQL2016Cluster) [node/Cluster2]: working -> not working (stopped)
+00:22:06.204221 state resource/Cluster Disk 2: Online -> OfflinePending (take-offline)
+00:22:06.204221 work resource/Cluster Disk 2 [node/Cluster2]: working -> not working (stopped)
+00:22:06.504221 state resource/SQL Network Name (SQL2016Cluster): OfflinePending -> Offline (call-done)
+00:22:06.504221 state resource/SQL IP Address 1: Online -> OfflinePending (take-offline)
+00:22:06.504221 work resource/SQL IP Address 1 [node/Cluster2]: working -> not working (stopped)
+00:22:06.704221 state resource/SQL IP Address 1: OfflinePending -> Offline (call-done)
+00:22:07.593102 state resource/Cluster Disk 2: OfflinePending -> Offline (call-done)
+00:22:07.593102 reserve disk/Data: node/Cluster2 -> - (release)
+00:22:07.593102 owner group/SQL Server (SQLCLUSTER): node/Cluster2 -> node/Cluster1 (Failover) = 1
+00:22:07.593102 event node/Cluster1 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role moves) = 1641
+00:22:07.593102 event node/Cluster1 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (bringing the role online) = 1200
+00:22:07.593102 state resource/SQL Server: Failed -> Offline (moved-away)
+00:22:07.593102 state group/SQL Server (SQLCLUSTER): Failed -> Offline (resources)
+00:22:07.593102 state resource/SQL IP Address 1: Offline -> OnlinePending (bring-online)
+00:22:07.593102 state group/SQL Server (SQLCLUSTER): Offline -> Pending (resources)
+00:22:07.593102 state resource/Cluster Disk 2: Offline -> OnlinePending (bring-online)
+00:22:07.593102 reserve disk/Data: - -> node/Cluster1 (reserve)
+00:22:08.622916 state resource/SQL IP Address 1: OnlinePending -> Online (call-done)
+00:22:08.622916 work resource/SQL IP Address 1 [node/Cluster1]: not working -> working (started)
+00:22:08.622916 state resource/SQL Network Name (SQL2016Cluster): Offline -> OnlinePending (bring-online)
+00:22:10.522067 state resource/Cluster Disk 2: OnlinePending -> Online (call-done)
+00:22:10.522067 work resource/Cluster Disk 2 [node/Cluster1]: not working -> working (started)
+00:22:10.640208 state resource/SQL Network Name (SQL2016Cluster): OnlinePending -> Online (call-done)
+00:22:10.640208 work resource/SQL Network Name (SQL2016Cluster) [node/Cluster1]: not working -> working (started)
+00:22:10.640208 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+00:22:10.640208 state resource/SQL Server: Offline -> OnlinePending (bring-online)
+00:22:10.640208 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
+00:22:13.297761 state resource/SQL Server: OnlinePending -> Failed (call-done)
+00:22:13.297761 detect resource/SQL Server [node/Cluster1]: (call) = 1333297761
+00:22:13.297761 event node/Cluster1 [resource/SQL Server]: System error -> - (the service could not be started) = 1041
+00:22:13.297761 event node/Cluster1 [resource/SQL Server]: System error -> - (a resource of a role failed) = 1069
+00:22:13.297761 count resource/SQL Server: 1 -> allowed (RestartThreshold) = 1
+00:22:13.297761 wait resource/SQL Server: (RestartDelay) = 1333797761
+00:22:13.297761 state group/SQL Server (SQLCLUSTER): Pending -> Failed (resources)
+00:22:13.797761 state resource/SQL Server: Failed -> OnlinePending (restart)
+00:22:13.797761 state group/SQL Server (SQLCLUSTER): Failed -> Pending (resources)
+00:22:56.649592 state resource/SQL Server: OnlinePending -> Failed (call-done)
+00:22:56.649592 detect resource/SQL Server [node/Cluster1]: (call) = 1376649592
+00:22:56.649592 event node/Cluster1 [resource/SQL Server]: System error -> - (the service could not be started) = 1041
+00:22:56.649592 event node/Cluster1 [resource/SQL Server]: System error -> - (a resource of a role failed) = 1069
+00:22:56.649592 count resource/SQL Server: 1 -> refused (RestartThreshold) = 1
+00:22:56.649592 state group/SQL Server (SQLCLUSTER): Pending -> Failed (resources)
+00:22:56.649592 count group/SQL Server (SQLCLUSTER): 1 -> refused (FailoverThreshold) = 1
+00:22:56.649592 event node/Cluster1 [group/SQL Server (SQLCLUSTER)]: System error -> - (the role used up its failover threshold and is left failed) = 1254
+00:22:56.649592 event node/Cluster1 [group/SQL Server (SQLCLUSTER)]: System error -> - (the role could not be brought completely online or offline) = 1205
+00:22:56.649592 wait resource/SQL Server: (RetryPeriodOnFailure) = 4976649592
 00:31:30.524950 owner group/Milestone XProtect Management Server: - -> node/Cluster1 (Form) = 0
 00:31:30.524950 event node/Cluster1 [group/Milestone XProtect Management Server]: Operational info -> - (bringing the role online) = 1200
 00:31:30.524950 state resource/Milestone IP Address: Offline -> OnlinePending (bring-online)

@@ -181,6 +181,17 @@
 00:20:51.152071 count resource/Milestone XProtect Data Collector Server: 1 -> allowed (RestartThreshold) = 1
 00:20:51.152071 wait resource/Milestone XProtect Data Collector Server: (RestartDelay) = 1251652071
 00:20:51.652071 state resource/Milestone XProtect Data Collector Server: Failed -> OnlinePending (restart)
+00:20:52.205339 state resource/SQL Server: OnlinePending -> Failed (call-done)
+00:20:52.205339 detect resource/SQL Server [node/Cluster2]: (call) = 1252205339
+00:20:52.205339 event node/Cluster2 [resource/SQL Server]: System error -> - (the service could not log on with its account's password) = 7038
+00:20:52.205339 event node/Cluster2 [resource/SQL Server]: System error -> - (the service did not start: it could not log on) = 7000
+00:20:52.205339 event node/Cluster2 [resource/SQL Server]: System error -> - (the service could not be started) = 1041
+00:20:52.205339 event node/Cluster2 [resource/SQL Server]: System error -> - (a resource of a role failed) = 1069
+00:20:52.205339 count resource/SQL Server: 1 -> allowed (RestartThreshold) = 1
+00:20:52.205339 wait resource/SQL Server: (RestartDelay) = 1252705339
+00:20:52.205339 state group/SQL Server (SQLCLUSTER): Pending -> Failed (resources)
+00:20:52.705339 state resource/SQL Server: Failed -> OnlinePending (restart)
+00:20:52.705339 state group/SQL Server (SQLCLUSTER): Failed -> Pending (resources)
 00:20:55.031808 state resource/Milestone XProtect Log Server: OnlinePending -> Failed (call-done)
 00:20:55.031808 detect resource/Milestone XProtect Log Server [node/Cluster2]: (call) = 1255031808
 00:20:55.031808 event node/Cluster2 [resource/Milestone XProtect Log Server]: System error -> - (the service could not log on with its account's password) = 7038
@@ -190,6 +201,16 @@
 00:20:55.031808 count resource/Milestone XProtect Log Server: 1 -> allowed (RestartThreshold) = 1
 00:20:55.031808 wait resource/Milestone XProtect Log Server: (RestartDelay) = 1255531808
 00:20:55.531808 state resource/Milestone XProtect Log Server: Failed -> OnlinePending (restart)
+00:21:04.157758 state resource/SQL Server: OnlinePending -> Failed (call-done)
+00:21:04.157758 detect resource/SQL Server [node/Cluster2]: (call) = 1264157758
+00:21:04.157758 event node/Cluster2 [resource/SQL Server]: System error -> - (the service could not log on with its account's password) = 7038
+00:21:04.157758 event node/Cluster2 [resource/SQL Server]: System error -> - (the service did not start: it could not log on) = 7000
+00:21:04.157758 event node/Cluster2 [resource/SQL Server]: System error -> - (the service could not be started) = 1041
+00:21:04.157758 event node/Cluster2 [resource/SQL Server]: System error -> - (a resource of a role failed) = 1069
+00:21:04.157758 count resource/SQL Server: 1 -> refused (RestartThreshold) = 1
+00:21:04.157758 state group/SQL Server (SQLCLUSTER): Pending -> Failed (resources)
+00:21:04.157758 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: System error -> - (the role could not be brought completely online or offline) = 1205
+00:21:04.157758 wait resource/SQL Server: (RetryPeriodOnFailure) = 4864157758
 00:21:10.267414 state resource/Milestone XProtect Log Server: OnlinePending -> Failed (call-done)
 00:21:10.267414 detect resource/Milestone XProtect Log Server [node/Cluster2]: (call) = 1270267414
 00:21:10.267414 event node/Cluster2 [resource/Milestone XProtect Log Server]: System error -> - (the service could not log on with its account's password) = 7038
@@ -208,27 +229,6 @@
 00:21:10.382688 count resource/Milestone XProtect Data Collector Server: 1 -> refused (RestartThreshold) = 1
 00:21:10.382688 event node/Cluster2 [group/Milestone XProtect Management Server]: System error -> - (the role could not be brought completely online or offline) = 1205
 00:21:10.382688 wait resource/Milestone XProtect Data Collector Server: (RetryPeriodOnFailure) = 4870382688
-00:21:13.726094 state resource/SQL Server: OnlinePending -> Failed (call-done)
-00:21:13.726094 detect resource/SQL Server [node/Cluster2]: (call) = 1273726094
-00:21:13.726094 event node/Cluster2 [resource/SQL Server]: System error -> - (the service could not log on with its account's password) = 7038
-00:21:13.726094 event node/Cluster2 [resource/SQL Server]: System error -> - (the service did not start: it could not log on) = 7000
-00:21:13.726094 event node/Cluster2 [resource/SQL Server]: System error -> - (the service could not be started) = 1041
-00:21:13.726094 event node/Cluster2 [resource/SQL Server]: System error -> - (a resource of a role failed) = 1069
-00:21:13.726094 count resource/SQL Server: 1 -> allowed (RestartThreshold) = 1
-00:21:13.726094 wait resource/SQL Server: (RestartDelay) = 1274226094
-00:21:13.726094 state group/SQL Server (SQLCLUSTER): Pending -> Failed (resources)
-00:21:14.226094 state resource/SQL Server: Failed -> OnlinePending (restart)
-00:21:14.226094 state group/SQL Server (SQLCLUSTER): Failed -> Pending (resources)
-00:21:51.786632 state resource/SQL Server: OnlinePending -> Failed (call-done)
-00:21:51.786632 detect resource/SQL Server [node/Cluster2]: (call) = 1311786632
-00:21:51.786632 event node/Cluster2 [resource/SQL Server]: System error -> - (the service could not log on with its account's password) = 7038
-00:21:51.786632 event node/Cluster2 [resource/SQL Server]: System error -> - (the service did not start: it could not log on) = 7000
-00:21:51.786632 event node/Cluster2 [resource/SQL Server]: System error -> - (the service could not be started) = 1041
-00:21:51.786632 event node/Cluster2 [resource/SQL Server]: System error -> - (a resource of a role failed) = 1069
-00:21:51.786632 count resource/SQL Server: 1 -> refused (RestartThreshold) = 1
-00:21:51.786632 state group/SQL Server (SQLCLUSTER): Pending -> Failed (resources)
-00:21:51.786632 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: System error -> - (the role could not be brought completely online or offline) = 1205
-00:21:51.786632 wait resource/SQL Server: (RetryPeriodOnFailure) = 4911786632
 00:35:31.398194 event node/Cluster2 [resource/MILESTONE]: System error -> - (DNS registration of the network name failed) = 1196
 00:35:32.156967 event node/Cluster2 [resource/Cluster Name]: System error -> - (DNS registration of the network name failed) = 1196
 00:35:32.236668 event node/Cluster2 [resource/SQL Network Name (SQL2016Cluster)]: System error -> - (DNS registration of the network name failed) = 1196
@@ -243,32 +243,32 @@
 01:00:00.000000 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (bringing the role online) = 1200
 01:00:00.000000 state resource/SQL Server: Failed -> OnlinePending (bring-online)
 01:00:00.000000 state group/SQL Server (SQLCLUSTER): Failed -> Pending (resources)
-01:00:13.838987 state resource/SQL Server: OnlinePending -> Online (call-done)
-01:00:13.838987 work resource/SQL Server [node/Cluster2]: not working -> working (started)
-01:00:13.838987 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
-01:00:13.838987 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
-01:00:13.838987 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
-01:00:13.838987 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-01:00:13.838987 wait database/Surveillance: (analysis) = 3614926195
-01:00:13.838987 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-01:00:13.838987 wait database/Surveillance_IDP: (analysis) = 3616152375
-01:00:13.838987 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-01:00:13.838987 wait database/SurveillanceLogServerV2: (analysis) = 3615122746
-01:00:14.926195 wait database/Surveillance: 1057 -> - (redo) = 3614947335
-01:00:14.947335 state database/Surveillance: RECOVERING -> ONLINE (redone)
-01:00:14.947335 wait database/Surveillance: (undo) = 3621023946
-01:00:15.122746 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 3615346846
-01:00:15.346846 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-01:00:15.346846 wait database/SurveillanceLogServerV2: (undo) = 3622554367
-01:00:16.152375 wait database/Surveillance_IDP: 18875 -> - (redo) = 3616529875
-01:00:16.529875 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-01:00:16.529875 wait database/Surveillance_IDP: (undo) = 3624038078
-01:00:17.128533 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
-01:00:17.128533 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
-01:00:17.128533 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
-01:00:17.128533 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
-01:00:32.727714 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
-01:01:05.763453 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
+01:00:02.657553 state resource/SQL Server: OnlinePending -> Online (call-done)
+01:00:02.657553 work resource/SQL Server [node/Cluster2]: not working -> working (started)
+01:00:02.657553 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+01:00:02.657553 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
+01:00:02.657553 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
+01:00:02.657553 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+01:00:02.657553 wait database/Surveillance: (analysis) = 3603744761
+01:00:02.657553 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+01:00:02.657553 wait database/Surveillance_IDP: (analysis) = 3604970941
+01:00:02.657553 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+01:00:02.657553 wait database/SurveillanceLogServerV2: (analysis) = 3603941312
+01:00:03.744761 wait database/Surveillance: 1057 -> - (redo) = 3603765901
+01:00:03.765901 state database/Surveillance: RECOVERING -> ONLINE (redone)
+01:00:03.765901 wait database/Surveillance: (undo) = 3609842512
+01:00:03.941312 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 3604165412
+01:00:04.165412 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+01:00:04.165412 wait database/SurveillanceLogServerV2: (undo) = 3611372933
+01:00:04.970941 wait database/Surveillance_IDP: 18875 -> - (redo) = 3605348441
+01:00:05.348441 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+01:00:05.348441 wait database/Surveillance_IDP: (undo) = 3612856644
+01:00:05.947099 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
+01:00:05.947099 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
+01:00:05.947099 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
+01:00:05.947099 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
+01:00:21.546280 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
+01:00:54.582019 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
 01:05:00.000000 action action/vms [group/Milestone XProtect Management Server]: (Start-ClusterGroup)
 01:05:00.000000 event node/Cluster2 [group/Milestone XProtect Management Server]: Operational info -> - (bringing the role online) = 1200
 01:05:00.000000 state resource/Milestone XProtect Management Server: Failed -> OnlinePending (bring-online)

@@ -156,49 +156,47 @@
 00:20:51.152071 state resource/Milestone XProtect Data Collector Server: OnlinePending -> Online (call-done)
 00:20:51.152071 work resource/Milestone XProtect Data Collector Server [node/Cluster2]: not working -> working (started)
 00:20:51.152071 state component/Data Collector on Cluster2: Stopped -> Starting (start)
+00:20:52.205339 state resource/SQL Server: OnlinePending -> Online (call-done)
+00:20:52.205339 work resource/SQL Server [node/Cluster2]: not working -> working (started)
+00:20:52.205339 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+00:20:52.205339 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
+00:20:52.205339 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
+00:20:52.205339 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:20:52.205339 wait database/Surveillance: (analysis) = 1253292547
+00:20:52.205339 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:20:52.205339 wait database/Surveillance_IDP: (analysis) = 1254518727
+00:20:52.205339 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:20:52.205339 wait database/SurveillanceLogServerV2: (analysis) = 1253489098
+00:20:53.292547 wait database/Surveillance: 1057 -> - (redo) = 1253313687
+00:20:53.313687 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:20:53.313687 wait database/Surveillance: (undo) = 1259390298
+00:20:53.489098 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 1253713198
+00:20:53.713198 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:20:53.713198 wait database/SurveillanceLogServerV2: (undo) = 1260920719
+00:20:54.518727 wait database/Surveillance_IDP: 18875 -> - (redo) = 1254896227
+00:20:54.896227 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:20:54.896227 wait database/Surveillance_IDP: (undo) = 1262404430
 00:20:55.031808 state resource/Milestone XProtect Log Server: OnlinePending -> Online (call-done)
 00:20:55.031808 work resource/Milestone XProtect Log Server [node/Cluster2]: not working -> working (started)
 00:20:55.031808 state group/Milestone XProtect Management Server: Pending -> Online (resources)
 00:20:55.031808 event node/Cluster2 [group/Milestone XProtect Management Server]: Operational info -> - (the role is online) = 1201
 00:20:55.031808 state component/Log Server on Cluster2: Stopped -> Starting (start)
+00:20:55.494885 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
+00:20:55.494885 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
+00:20:55.494885 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
+00:20:55.494885 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
 00:20:59.501138 state component/Data Collector on Cluster2: Starting -> Waiting (started)
-00:21:04.222507 state component/Log Server on Cluster2: Starting -> Waiting (started)
-00:21:13.726094 state resource/SQL Server: OnlinePending -> Online (call-done)
-00:21:13.726094 work resource/SQL Server [node/Cluster2]: not working -> working (started)
-00:21:13.726094 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
-00:21:13.726094 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
-00:21:13.726094 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
-00:21:13.726094 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:21:13.726094 wait database/Surveillance: (analysis) = 1274813302
-00:21:13.726094 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:21:13.726094 wait database/Surveillance_IDP: (analysis) = 1276039482
-00:21:13.726094 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:21:13.726094 wait database/SurveillanceLogServerV2: (analysis) = 1275009853
-00:21:14.813302 wait database/Surveillance: 1057 -> - (redo) = 1274834442
-00:21:14.834442 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:21:14.834442 wait database/Surveillance: (undo) = 1280911053
-00:21:15.009853 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 1275233953
-00:21:15.233953 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:21:15.233953 wait database/SurveillanceLogServerV2: (undo) = 1282441474
-00:21:16.039482 wait database/Surveillance_IDP: 18875 -> - (redo) = 1276416982
-00:21:16.416982 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:21:16.416982 wait database/Surveillance_IDP: (undo) = 1283925185
-00:21:17.015640 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
-00:21:17.015640 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
-00:21:17.015640 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
-00:21:17.015640 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
+00:21:04.222507 state component/Log Server on Cluster2: Starting -> Running (started)
+00:21:04.222507 work client/Logging [node/Cluster2]: not working -> working (all is there)
+00:21:11.094066 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
 00:21:21.029519 state component/Event Server on Cluster2: Starting -> Waiting (started)
-00:21:32.614821 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
-00:21:38.669105 state component/Log Server on Cluster2: Waiting -> Running (reconnected)
-00:21:38.669105 work client/Logging [node/Cluster2]: not working -> working (all is there)
+00:21:44.129805 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
 00:22:00.589059 state component/Management Server on Cluster2: Starting -> Running (started)
 00:22:00.589059 work client/Log in [node/Cluster2]: not working -> working (all is there)
 00:22:00.589059 work client/Log in by external provider [node/Cluster2]: not working -> working (all is there)
 00:22:00.589059 work client/Configuration [node/Cluster2]: not working -> working (all is there)
-00:22:00.589059 work client/Reports [node/Cluster2]: not working -> not working (the service does not work)
+00:22:00.589059 work client/Reports [node/Cluster2]: not working -> working (all is there)
 00:22:00.589059 work client/API [node/Cluster2]: not working -> not working (the service does not work)
-00:22:05.650560 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
-00:22:05.650560 work client/Reports [node/Cluster2]: not working -> working (all is there)
 00:22:05.747297 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
 00:22:09.524475 state component/API Gateway on Cluster2: Waiting -> Running (reconnected)
 00:22:09.524475 work client/API [node/Cluster2]: not working -> working (all is there)

@@ -132,19 +132,19 @@
 00:10:50.851545 work resource/Milestone XProtect Event Server [node/Cluster2]: not working -> working (started)
 00:10:51.152071 state resource/Milestone XProtect Data Collector Server: OnlinePending -> Online (call-done)
 00:10:51.152071 work resource/Milestone XProtect Data Collector Server [node/Cluster2]: not working -> working (started)
+00:10:52.205339 state resource/SQL Server: OnlinePending -> Online (call-done)
+00:10:52.205339 work resource/SQL Server [node/Cluster2]: not working -> working (started)
+00:10:52.205339 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+00:10:52.205339 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
+00:10:52.205339 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
 00:10:55.031808 state resource/Milestone XProtect Log Server: OnlinePending -> Online (call-done)
 00:10:55.031808 work resource/Milestone XProtect Log Server [node/Cluster2]: not working -> working (started)
 00:10:55.031808 state group/Milestone XProtect Management Server: Pending -> Online (resources)
 00:10:55.031808 event node/Cluster2 [group/Milestone XProtect Management Server]: Operational info -> - (the role is online) = 1201
-00:11:13.726094 state resource/SQL Server: OnlinePending -> Online (call-done)
-00:11:13.726094 work resource/SQL Server [node/Cluster2]: not working -> working (started)
-00:11:13.726094 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
-00:11:13.726094 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
-00:11:13.726094 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
-00:11:17.015640 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
-00:11:17.015640 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
-00:11:17.015640 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
-00:11:17.015640 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
+00:10:55.494885 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
+00:10:55.494885 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
+00:10:55.494885 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
+00:10:55.494885 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
 00:11:21.478487 state service/Cluster1: RestartWait -> Starting (start)
 00:11:29.134043 state service/Cluster1: Starting -> Forming (loaded)
 00:11:29.134043 event node/Cluster1 [node/Cluster1]: System critical -> - (this node could not join: it reaches no other node) = 1653

@@ -120,6 +120,9 @@
 00:35:05.577190 wait database/AppData: 1820 -> - (redo) = 2105613590
 00:35:05.613590 state database/AppData: RECOVERING -> ONLINE (redone)
 00:35:05.613590 wait database/AppData: (undo) = 2109115584
+00:40:00.000000 action action/a4 [node/N3]: - -> NodeWeight=1 (Set-Property)
+00:40:00.000000 action action/a5 [node/N1]: - -> NodeWeight=0 (Set-Property)
+00:40:00.000000 action action/a6 [node/N2]: - -> NodeWeight=0 (Set-Property)
 00:45:03.059829 state resource/File Share Witness: Failed -> OnlinePending (retry)
 00:45:03.059829 state group/Cluster Group: Failed -> Pending (resources)
 00:45:04.403878 state resource/File Share Witness: OnlinePending -> Failed (call-done)
@@ -419,7 +422,7 @@
 03:45:31.184006 state group/Cluster Group: Pending -> Failed (resources)
 03:45:31.184006 event node/N3 [group/Cluster Group]: System error -> - (the role could not be brought completely online or offline) = 1205
 03:45:31.184006 wait resource/File Share Witness: (WitnessRestartInterval) = 14431184006
-04:00:00.000000 action action/a4 [domain/Site A]: (RepairDomain)
+04:00:00.000000 action action/a7 [domain/Site A]: (RepairDomain)
 04:00:00.000000 repair domain/Site A: (RepairDomain)
 04:00:00.000000 repair host/N1: domain/Site A -> - (PowerOn)
 04:00:00.000000 state host/N1: Off -> Booting (power-on)
@@ -479,23 +482,32 @@
 04:01:37.395815 state route/N1 - Public A | N2 - Public A: Idle -> Up (open)
 04:01:37.395815 state route/N1 - Public A | N3 - Public B: Idle -> Up (open)
 04:01:37.395815 quorum view/1 [N1, N2, N3]: forced -> quorum (of 3, 2 needed) = 2
+04:01:37.395815 vote node/N2: 1 -> 0 (join) = 3
+04:01:37.395815 vote node/N3: 0 -> 1 (join) = 3
 04:01:37.395815 quorum view/1 [N1, N2, N3]: none -> quorum (of 3, 2 needed) = 2
 04:01:37.395815 event node/N1 [node/N1]: Operational info -> - (this node joined the cluster) = 1062
 04:01:37.395815 state node/N1: Joining -> Up (membership)
 04:01:37.395815 state interface/N1 - Public A: Unavailable -> Up (interface)
 04:01:37.395815 state replica/AG1 on N1: RESOLVING -> SECONDARY (role)
+04:15:00.000000 action action/a8 [node/N1]: - -> NodeWeight=1 (Set-Property)
+04:15:00.000000 action action/a9 [node/N2]: - -> NodeWeight=1 (Set-Property)
+04:15:00.000000 vote node/N2: 0 -> 1 (policy) = 3
+04:15:00.000000 vote resource/File Share Witness: 1 -> 0 (policy) = 3
 04:15:33.922467 state resource/File Share Witness: Failed -> OnlinePending (retry)
 04:15:33.922467 state group/Cluster Group: Failed -> Pending (resources)
 04:15:34.921563 state resource/File Share Witness: OnlinePending -> Online (call-done)
 04:15:34.921563 work resource/File Share Witness [node/N3]: not working -> working (started)
 04:15:34.921563 state group/Cluster Group: Pending -> Online (resources)
-04:30:00.000000 action action/a5 [node/N1]: (Resume-SqlAvailabilityDatabase)
+04:20:00.000000 action action/a10 [node/N3]: - -> NodeWeight=0 (Set-Property)
+04:20:00.000000 vote node/N3: 1 -> 0 (policy) = 3
+04:20:00.000000 vote resource/File Share Witness: 0 -> 1 (policy) = 3
+04:30:00.000000 action action/a11 [node/N1]: (Resume-SqlAvailabilityDatabase)
 04:30:00.000000 state replica-database/AppData on N1: NOT SYNCHRONIZING -> REVERTING (synchronization)
-04:30:00.000000 action action/a6 [node/N2]: (Resume-SqlAvailabilityDatabase)
+04:30:00.000000 action action/a12 [node/N2]: (Resume-SqlAvailabilityDatabase)
 04:30:00.000000 state replica-database/AppData on N2: NOT SYNCHRONIZING -> REVERTING (synchronization)
 04:31:04.089293 state replica-database/AppData on N1: REVERTING -> SYNCHRONIZING (synchronization)
 04:33:11.762619 state replica-database/AppData on N2: REVERTING -> SYNCHRONIZING (synchronization)
-06:00:00.000000 action action/a7 [node/N3]: - -> SYNCHRONOUS_COMMIT (Set-SqlAvailabilityReplica)
+06:00:00.000000 action action/a13 [node/N3]: - -> SYNCHRONOUS_COMMIT (Set-SqlAvailabilityReplica)
 06:00:00.000000 state replica-database/AppData on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 06:00:00.000000 state replica-database/AppData on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 06:05:00.000000 action action/back [group/SQL Server]: - -> N1 (Switch-SqlAvailabilityGroup)
@@ -547,6 +559,10 @@
 06:05:08.464189 event node/N1 [group/SQL Server]: Operational info -> - (the role is online) = 1201
 06:05:08.464189 state database/AppData: OFFLINE -> RECOVERING (instance-started)
 06:05:08.464189 wait database/AppData: (analysis) = 21909200270
+06:05:08.464189 state replica-database/AppData on N2: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+06:05:08.464189 state replica-database/AppData on N3: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
 06:05:09.200270 state database/AppData: RECOVERING -> ONLINE (analysed)
-06:10:00.000000 action action/a9 [node/N3]: - -> ASYNCHRONOUS_COMMIT (Set-SqlAvailabilityReplica)
+06:05:09.200270 state replica-database/AppData on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+06:05:09.200270 state replica-database/AppData on N3: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+06:10:00.000000 action action/a15 [node/N3]: - -> ASYNCHRONOUS_COMMIT (Set-SqlAvailabilityReplica)
 06:10:00.000000 state replica-database/AppData on N3: SYNCHRONIZED -> SYNCHRONIZING (synchronization)

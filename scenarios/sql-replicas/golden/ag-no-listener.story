@@ -57,22 +57,28 @@
 00:10:02.039605 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:10:02.039605 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
 00:10:02.039605 wait database/Surveillance: (analysis) = 603126813
+00:10:02.039605 state replica-database/Surveillance on N1: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
 00:10:02.039605 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
 00:10:02.039605 wait database/Surveillance_IDP: (analysis) = 604352993
+00:10:02.039605 state replica-database/Surveillance_IDP on N1: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
 00:10:02.039605 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
 00:10:02.039605 wait database/SurveillanceLogServerV2: (analysis) = 603323364
+00:10:02.039605 state replica-database/SurveillanceLogServerV2 on N1: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
 00:10:02.389291 state resource/SQL IP: OnlinePending -> Online (call-done)
 00:10:02.389291 work resource/SQL IP [node/N2]: not working -> working (started)
 00:10:02.389291 state group/SQL Server: Pending -> PartialOnline (resources)
 00:10:02.389291 state resource/SQL: Offline -> OnlinePending (bring-online)
 00:10:02.389291 state group/SQL Server: PartialOnline -> Pending (resources)
 00:10:03.126813 state database/Surveillance: RECOVERING -> ONLINE (analysed)
+00:10:03.126813 state replica-database/Surveillance on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:10:03.323364 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (analysed)
+00:10:03.323364 state replica-database/SurveillanceLogServerV2 on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:10:04.013481 state resource/SQL: OnlinePending -> Online (call-done)
 00:10:04.013481 work resource/SQL [node/N2]: not working -> working (started)
 00:10:04.013481 state group/SQL Server: Pending -> Online (resources)
 00:10:04.013481 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
 00:10:04.352993 state database/Surveillance_IDP: RECOVERING -> ONLINE (analysed)
+00:10:04.352993 state replica-database/Surveillance_IDP on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:30:00.000000 action action/back [group/SQL Server]: - -> N1 (Switch-SqlAvailabilityGroup)
 00:30:00.000000 state resource/SQL: Online -> OfflinePending (take-offline)
 00:30:00.000000 work resource/SQL [node/N2]: working -> not working (stopped)
@@ -119,17 +125,23 @@
 00:30:03.047177 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:30:03.047177 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
 00:30:03.047177 wait database/Surveillance: (analysis) = 1805122426
+00:30:03.047177 state replica-database/Surveillance on N2: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
 00:30:03.047177 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
 00:30:03.047177 wait database/Surveillance_IDP: (analysis) = 1805459855
+00:30:03.047177 state replica-database/Surveillance_IDP on N2: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
 00:30:03.047177 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
 00:30:03.047177 wait database/SurveillanceLogServerV2: (analysis) = 1805388984
+00:30:03.047177 state replica-database/SurveillanceLogServerV2 on N2: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
 00:30:05.122426 state database/Surveillance: RECOVERING -> ONLINE (analysed)
+00:30:05.122426 state replica-database/Surveillance on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:30:05.132514 state resource/SQL: OnlinePending -> Online (call-done)
 00:30:05.132514 work resource/SQL [node/N1]: not working -> working (started)
 00:30:05.132514 state group/SQL Server: Pending -> Online (resources)
 00:30:05.132514 event node/N1 [group/SQL Server]: Operational info -> - (the role is online) = 1201
 00:30:05.388984 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (analysed)
+00:30:05.388984 state replica-database/SurveillanceLogServerV2 on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:30:05.459855 state database/Surveillance_IDP: RECOVERING -> ONLINE (analysed)
+00:30:05.459855 state replica-database/Surveillance_IDP on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:30:29.185065 state component/Identity Provider on N1: Waiting -> Running (reconnected)
 00:30:31.129552 state component/Identity Provider on N2: Waiting -> Running (reconnected)
 00:30:33.263480 state component/Log Server on N1: Waiting -> Running (reconnected)

@@ -99,18 +99,24 @@
 00:10:05.562976 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
 00:10:05.562976 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
 00:10:05.562976 wait database/Surveillance: (analysis) = 606650184
+00:10:05.562976 state replica-database/Surveillance on N1: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
 00:10:05.562976 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
 00:10:05.562976 wait database/Surveillance_IDP: (analysis) = 607876364
+00:10:05.562976 state replica-database/Surveillance_IDP on N1: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
 00:10:05.562976 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
 00:10:05.562976 wait database/SurveillanceLogServerV2: (analysis) = 606846735
+00:10:05.562976 state replica-database/SurveillanceLogServerV2 on N1: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
 00:10:06.110075 state resource/Milestone XProtect Log Server: OfflinePending -> Offline (call-done)
 00:10:06.137099 state resource/Milestone XProtect Event Server: OfflinePending -> Offline (call-done)
 00:10:06.137099 state resource/Milestone XProtect Management Server: Online -> OfflinePending (take-offline)
 00:10:06.137099 work resource/Milestone XProtect Management Server [node/N1]: working -> not working (stopped)
 00:10:06.137099 state component/Management Server on N1: Waiting -> Stopped (stop)
 00:10:06.650184 state database/Surveillance: RECOVERING -> ONLINE (analysed)
+00:10:06.650184 state replica-database/Surveillance on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:10:06.846735 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (analysed)
+00:10:06.846735 state replica-database/SurveillanceLogServerV2 on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:10:07.876364 state database/Surveillance_IDP: RECOVERING -> ONLINE (analysed)
+00:10:07.876364 state replica-database/Surveillance_IDP on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:10:08.015488 state resource/Milestone XProtect Data Collector: OfflinePending -> Offline (call-done)
 00:10:17.705754 state resource/Milestone XProtect Management Server: OfflinePending -> Offline (call-done)
 00:10:17.705754 state group/Management Server: Pending -> PartialOnline (resources)

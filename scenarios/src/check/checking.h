@@ -81,6 +81,10 @@ char cs_drive_letter(const char *path);
  * or the design has another one of its type. */
 bool cs_is_avoidable(const struct cs_design *design, int domain);
 
+/* Whether the resource is an availability group for which RestartThreshold 0 is documented (A72).
+ */
+bool cs_has_fast_failover(const struct cs_design *design, int resource);
+
 void cs_check_servers(struct cs_checking *c);
 void cs_check_virtual(struct cs_checking *c);
 void cs_check_domains(struct cs_checking *c);

@@ -214,6 +214,10 @@ static void collect_infrastructure(struct cs_checking *c)
                         it->source);
         }
     }
+    if (design->storage != NULL && cs_array_start_time(design).provenance == CS_PROV_ASSUMED) {
+        const struct cs_timing *start = &cs_timings[CS_T_ARRAY_START];
+        add_assumed(c, "storage", start->name, NULL, &start->fallback, start->source);
+    }
 }
 
 static void collect_all(struct cs_checking *c)

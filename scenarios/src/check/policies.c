@@ -291,8 +291,8 @@ static void check_restarts(struct cs_checking *c, int r)
                resource->name, (long long)threshold);
     bool moves = cs_types[resource->type].class == CS_CLASS_SERVICE &&
                  prop(resource->props, CS_P_RESTART_ACTION) == 2;
-    CS_FIND_IF(threshold == 0 && moves, c, CS_K_POLICY_RESTART_ZERO,
-               cs_place_of(item, "RestartThreshold"),
+    CS_FIND_IF(threshold == 0 && moves && !cs_has_fast_failover(c->design, r), c,
+               CS_K_POLICY_RESTART_ZERO, cs_place_of(item, "RestartThreshold"),
                "The first failure of %s causes a failover of its role", resource->name);
     enum { LONGEST_DELAY = 60000 }; /* assumed: about as long as a failover takes */
     int64_t delay = prop(resource->props, CS_P_RESTART_DELAY);

@@ -1,4 +1,6 @@
 /* Checks of availability groups. A… are the facts of availability-facts.md. */
+#include <string.h>
+
 #include "models/sql/hosting.h"
 #include "scenarios/src/check/checking.h"
 
@@ -51,6 +53,12 @@ static int count_synchronous_secondaries(const struct cs_availability_group *gro
     return count;
 }
 
+bool cs_has_fast_failover(const struct cs_design *design, int resource)
+{
+    return design->resources[resource].type == CS_TYPE_AVAILABILITY_GROUP &&
+           design->sql.version != NULL && strcmp(design->sql.version, "2025") >= 0;
+}
+
 static void check_settings(struct cs_checking *c, const struct cs_availability_group *group)
 {
     const struct cs_setting *props = c->design->resources[group->resource].props;
@@ -64,6 +72,11 @@ static void check_settings(struct cs_checking *c, const struct cs_availability_g
     CS_FIND_IF(lease > silence, c, CS_K_AG_LEASE, cs_place_of(item, "LeaseTimeout"),
                "Half the LeaseTimeout of %s is %s, but a node is removed after %s", name,
                cs_span_of(c, lease), cs_span_of(c, silence));
+    if (cs_has_fast_failover(c->design, group->resource)) {
+        CS_FIND_IF(props[CS_P_RESTART_THRESHOLD].value > 0, c, CS_K_AG_FAST,
+                   cs_place_of(item, "RestartThreshold"),
+                   "After a failure, %s is first restarted on the same node", name);
+    }
     CS_FIND_IF(props[CS_P_DB_FAILOVER].value == 0, c, CS_K_AG_DB_FAILOVER,
                cs_place_of(item, "DbFailover"),
                "%s does not fail over if a database loses its disk", name);

@@ -59,7 +59,7 @@ static const char *full_name(const struct cs_checking *c, const cJSON *item)
 
 static void check_product(struct cs_checking *c)
 {
-    enum { FIRST_WITH_GATEWAY = 20221 };
+    enum { FIRST_WITH_GATEWAY = 20221, FIRST_WITH_OTHER_LOGS = 20261 };
     const char *product = cs_text_of(c->xprotect, "Product");
     if (product != NULL) {
         CS_FIND_IF(!cs_mentions(product, "Corporate") && !cs_mentions(product, "Expert"), c,
@@ -75,6 +75,13 @@ static void check_product(struct cs_checking *c)
     } else if (version != 0) {
         CS_FIND_IF(gateway != NULL, c, CS_K_XP_GATEWAY_EARLY, gateway,
                    "XProtect %s has no API Gateway, but one is planned",
+                   cs_text_of(c->xprotect, "Version"));
+    }
+    if (version >= FIRST_WITH_OTHER_LOGS) {
+        CS_FIND_IF(component(c, CS_C_LOG_SERVER) != NULL, c, CS_K_XP_NEWER,
+                   cs_json_member(c->xprotect, "Version"),
+                   "XProtect %s keeps its logs elsewhere, so the results for the Log Server may "
+                   "not apply",
                    cs_text_of(c->xprotect, "Version"));
     }
     if (cJSON_IsTrue(cs_json_member(c->xprotect, "SystemConfigurationPassword"))) {

@@ -61,7 +61,7 @@ static enum cs_verb_id some_verb(struct maker *m)
     while (draw >= m->swarm.weight[family]) {
         draw -= m->swarm.weight[family++];
     }
-    uint64_t verbs = m->replicas.groups > 0 ? CS_VERBS
+    uint64_t verbs = m->replicas.groups > 0 ? END_OF_REPLICAS
                      : m->extended          ? FIRST_OF_REPLICAS
                                             : FIRST_EXTENDED;
     for (;;) {
@@ -238,7 +238,8 @@ enum cs_verb_id cs_repair_of(enum cs_verb_id verb)
     int repair = cs_repair_verb(verb);
     bool is = repair != CS_NONE && cs_verbs[verb].class == CS_VERB_FAULT &&
               cs_verbs[repair].class == CS_VERB_REPAIR &&
-              (cs_verbs[repair].may | CS_A_COMPUTER) == (cs_verbs[verb].may | CS_A_COMPUTER);
+              (repair == CS_V_REPAIR_SERVICE ||
+               (cs_verbs[repair].may | CS_A_COMPUTER) == (cs_verbs[verb].may | CS_A_COMPUTER));
     return is ? (enum cs_verb_id)repair : verb;
 }
 
@@ -326,4 +327,5 @@ void cs_put_actions(struct maker *m)
     if (m->extended && m->software && !m->healing && chance(m, 25)) {
         put_crashes(m);
     }
+    cs_put_defects(m);
 }

@@ -243,12 +243,14 @@ static void mend_things(struct healing *h)
     }
 }
 
-/* The mirror serves again, and the hypervisor has started the machines that waited for it. */
+/* The arrays have started, the mirror serves again, and the hypervisor has started the machines
+ * that waited for it. */
 static void await_infrastructure(struct healing *h)
 {
     const struct cs_duration *timings = h->design->infrastructure.timings;
     if (timings != NULL) {
         h->at += most_of_dist(&timings[CS_T_MIRROR_SWITCH].dist) +
+                 most_of_dist(&timings[CS_T_ARRAY_START].dist) +
                  most_of_dist(&timings[CS_T_VM_RESTART].dist) + CS_SECOND;
     }
 }

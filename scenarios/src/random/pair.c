@@ -225,6 +225,7 @@ void cs_put_pair(struct maker *m)
         }
         must_stop |= it->verb == CS_V_FAIL_REPLICATION;
     }
+    cs_put_defects(m);
     if (m->healing) {
         put_healing(m, must_stop);
     } else {

@@ -25,6 +25,8 @@ enum {
 #define FIRST_EXTENDED CS_V_FAIL_DOMAIN
 /* From this one on, only those with availability groups. */
 #define FIRST_OF_REPLICAS CS_V_KILL_INSTANCE
+/* From this one on, verbs are put by a function of their own, such as cs_put_defects. */
+#define END_OF_REPLICAS CS_V_BLOCK_SERVICE
 
 /* What actions are about: a scenario has its own share of each. */
 enum family {
@@ -127,6 +129,7 @@ struct maker {
     bool healing;                 /* in the end everything is mended, and must work again */
     struct done done[ACTIONS];
     int n_done;
+    int defects;            /* actions that cs_put_defects has put */
     int64_t most[CS_PROPS]; /* the largest value that an action gives the property; 0: none */
 };
 
@@ -227,6 +230,13 @@ void cs_put_pair(struct maker *m);
 void cs_put_actions(struct maker *m);
 /* The verb that undoes a fault; the verb itself when there is none. */
 enum cs_verb_id cs_repair_of(enum cs_verb_id verb);
+
+/* ---- defects.c ---- */
+
+/* After at least one other action, and in some scenarios only: targets of any kind that don't start
+ * or serve nobody. With m->healing, they are repaired at m->until. It draws from a copy of the
+ * stream, so the rest of the scenario doesn't depend on it. */
+void cs_put_defects(struct maker *m);
 
 /* ---- healing.c ---- */
 

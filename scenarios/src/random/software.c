@@ -402,7 +402,7 @@ bool cs_put_computer_instead(struct maker *m, enum cs_verb_id verb, const struct
         return false;
     }
     bool sql = (cs_verbs[verb].may & CS_A_COMPUTER) != 0 && m->replicas.groups == 0 &&
-               cs_resource_of_type(m, CS_TYPE_SQL_SERVER) == CS_NONE;
+               verb != CS_V_STALL_SERVICE && cs_resource_of_type(m, CS_TYPE_SQL_SERVER) == CS_NONE;
     bool cable = cs_is_mainly_of_nodes(verb) && verb != CS_V_CRASH;
     if (!sql && !cable && verb != CS_V_CRASH) {
         return false;

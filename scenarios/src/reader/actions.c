@@ -4,6 +4,7 @@
 
 #include "models/actions/hazards.h"
 #include "models/sql/hosting.h"
+#include "scenarios/src/reader/action_targets.h"
 #include "scenarios/src/reader/numbers.h"
 #include "scenarios/src/reader/scenario.h"
 #include "scenarios/src/reader/settings.h"
@@ -129,16 +130,19 @@ static bool read_verb(struct cs_scenario_reader *s, const cJSON *item, const cha
     action->verb = (enum cs_verb_id)choice;
     const char *allowed[OWN_MAX + CS_MEMBERS];
     size_t count = 0;
-    bool replaced = (cs_verbs[choice].may & CS_A_COMPUTER) != 0 &&
-                    cs_json_member(item, "computer") != NULL;
+    bool replaced = ((cs_verbs[choice].may & CS_A_COMPUTER) != 0 &&
+                     cs_json_member(item, "computer") != NULL) ||
+                    ((cs_verbs[choice].may & CS_A_COMPONENT) != 0 &&
+                     cs_json_member(item, "component") != NULL);
     for (enum cs_member_id i = 0; i < CS_MEMBERS; i++) {
         if (cs_verb_takes(action->verb, i)) {
             allowed[count++] = cs_members[i].name;
         }
         if (!replaced && (cs_verbs[choice].needs & cs_members[i].flag) != 0 &&
             cs_json_member(item, cs_members[i].name) == NULL) {
-            cs_error(s->reader, item, "\"%s\" is missing. %s requires it.", cs_members[i].name,
-                     cs_verbs[choice].name);
+            cs_error(s->reader, item, "\"%s\" is missing. %s requires it%s.", cs_members[i].name,
+                     cs_verbs[choice].name,
+                     (cs_verbs[choice].may & CS_A_COMPONENT) != 0 ? ", or \"component\"" : "");
         }
     }
     for (; *own != NULL; own++) {
@@ -283,7 +287,7 @@ static void check_host(struct cs_scenario_reader *s, const cJSON *item,
     static const char *const keys[] = {"node", "computer"};
     const struct cs_verb *verb = &cs_verbs[action->verb];
     size_t which = 0;
-    if (((verb->needs | verb->may) & CS_A_HOST) == 0) {
+    if (((verb->needs | verb->may) & CS_A_HOST) == 0 && action->component == CS_NONE) {
         return;
     }
     bool needed = (verb->needs & CS_A_HOST) != 0;
@@ -446,13 +450,6 @@ static void check_places(struct cs_scenario_reader *s, const cJSON *item,
         cs_error(s->reader, computer, "Computer %s has no interface on network %s.",
                  design->computers[action->computer].name, design->networks[action->network].name);
     }
-    if (cs_is_about_sql_outside(action) && cs_json_member(item, "resource") != NULL) {
-        cs_error(s->reader, computer, "Give either \"resource\" or \"computer\".");
-    } else if (cs_is_about_sql_outside(action) && !cs_sql_runs_on(design, action->computer)) {
-        cs_error(s->reader, computer,
-                 "SQL Server doesn't run on %s. For a component of XProtect, use KillComponent.",
-                 design->computers[action->computer].name);
-    }
     if (action->node != CS_NONE && action->network != CS_NONE &&
         (design->networks[action->network].nodes >> action->node & 1) == 0) {
         cs_error(s->reader, cs_json_member(item, "node"), "Node %s has no interface on network %s.",
@@ -512,7 +509,14 @@ static void check_replicas(struct cs_scenario_reader *s, const cJSON *item,
                 : action->database != CS_NONE ? design->sql.databases[action->database].group
                                               : CS_NONE;
     int node = action->node != CS_NONE ? action->node : action->to;
-    if (design->sql.n_groups == 0) {
+    const bool is_login = action->verb == CS_V_REMOVE_LOGIN || action->verb == CS_V_ADD_LOGIN;
+    if (is_login && cs_sql_resource(design) != CS_NONE) {
+        const cs_nodes owners = design->resources[cs_sql_resource(design)].possible_owners;
+        if (node != CS_NONE && (owners >> node & 1) == 0) {
+            cs_error(s->reader, cs_json_member(item, "node"),
+                     "Node %s is no possible owner of SQL Server.", design->nodes[node].name);
+        }
+    } else if (design->sql.n_groups == 0) {
         cs_error(
             s->reader, cs_json_member(item, "do"),
             "The design has no availability group. Add \"AvailabilityGroups\" to \"SqlServer\".");
@@ -563,8 +567,12 @@ static void read_objects(struct cs_scenario_reader *s, const cJSON *item,
                          struct cs_action_spec *action)
 {
     for (int i = 0; i < CS_REFERENCES; i++) {
-        action->references[i] = read_one(s, item, cs_members[i].name,
-                                         &s->names.of[cs_members[i].part]);
+        const bool is_clussvc = (i == CS_M_RESOURCE || i == CS_M_COMPONENT) &&
+                                cs_read_cluster_service(s, cs_json_member(item, cs_members[i].name),
+                                                        action);
+        action->references[i] = is_clussvc ? CS_NONE
+                                           : read_one(s, item, cs_members[i].name,
+                                                      &s->names.of[cs_members[i].part]);
     }
     check_places(s, item, action);
     check_infrastructure(s, item, action);
@@ -574,6 +582,7 @@ static void read_objects(struct cs_scenario_reader *s, const cJSON *item,
     read_sides(s, item, action);
     read_flags(s, item, action);
     read_modes(s, item, action);
+    cs_settle_target(s, item, action);
     const cJSON *value = cs_json_member(item, "value");
     if (action->verb == CS_V_SET_PROPERTY) {
         if (!read_owners(s, item, action)) {

@@ -100,12 +100,12 @@
 00:12:47.121516 work resource/Cluster Name [node/Cluster2]: not working -> working (started)
 00:12:47.121516 state group/Cluster Group: Pending -> Online (resources)
 00:12:47.121516 event node/Cluster2 [group/Cluster Group]: Operational info -> - (the role is online) = 1201
-00:13:27.568742 state resource/SQL Server: OnlinePending -> Online (call-done)
-00:13:27.568742 work resource/SQL Server [node/Cluster2]: not working -> working (started)
-00:13:27.568742 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
-00:13:27.568742 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
-00:13:27.568742 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
-00:13:30.858288 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
-00:13:30.858288 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
-00:13:30.858288 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
-00:13:30.858288 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
+00:13:06.047987 state resource/SQL Server: OnlinePending -> Online (call-done)
+00:13:06.047987 work resource/SQL Server [node/Cluster2]: not working -> working (started)
+00:13:06.047987 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+00:13:06.047987 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
+00:13:06.047987 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
+00:13:09.337533 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
+00:13:09.337533 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
+00:13:09.337533 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
+00:13:09.337533 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201

@@ -100,10 +100,10 @@ Test(check, a_remedy_states_the_outage_that_it_lengthens)
               "@ check " GUIDE
               " --set \"$s\" --only CHK-POLICY-ORDER --json | jq -r '.findings[0] | "
               "select(.cost.text as $t | .what_to_do | endswith($t)) | .cost | "
-              ".before_us, .after_us' >said; for p in 2000 3000; do "
+              ".service, .before_us, .after_us' >all; tail -n 2 all >said; for p in 2000 3000; do "
               "@ run " GUIDE " --set \"$s\" --fault 'PowerLoss Cluster1' --runs 5 --json "
-              "--set \"Groups[1].Priority=$p\" | jq '.spread.services[] | "
-              "select(.id == \"client/Log in\") | .median_us'; done >ran; "
+              "--set \"Groups[1].Priority=$p\" | jq --arg id \"$(head -n 1 all)\" "
+              "'.spread.services[] | select(.id == $id) | .median_us'; done >ran; "
               "cmp said ran && wc -l <said; done",
               0, "2\n2\n");
     expect_is("@ check " GUIDE " --json | jq -c '[.findings[].cost.service | values]'", 0,

@@ -11,13 +11,13 @@
 00:00:30.647695 state component/Failover Recording Server on C5: Running -> StandingIn (step-in)
 00:00:30.647695 work client/Live and playback: not working -> working (all is there)
 00:00:34.600862 wait pair-node/C2: (StartTime) = 34600862
-00:00:34.600862 wait pair-node/C2 [instance/MSSQLSERVER]: (SqlStartTime) = 66204262
-00:01:06.204262 wait pair-node/C2 [instance/MSSQLSERVER]: (ServicePause) = 76204262
-00:01:16.204262 wait pair-node/C2 [component/Management Server]: (ServiceStartTime) = 87559809
-00:01:27.559809 wait pair-node/C2 [component/Management Server]: (ServicePause) = 97559809
-00:01:27.559809 state component/Management Server on C2: Stopped -> Starting (start)
-00:01:37.559809 wait pair-node/C2: (ServiceStartTime) = 119552236
-00:02:37.575130 state component/Management Server on C2: Starting -> Running (started)
-00:02:58.535364 state component/Recording Server on C4: Waiting -> Running (reconnected)
+00:00:34.600862 wait pair-node/C2 [instance/MSSQLSERVER]: (SqlStartTime) = 43067116
+00:00:43.067116 wait pair-node/C2 [instance/MSSQLSERVER]: (ServicePause) = 53067116
+00:00:53.067116 wait pair-node/C2 [component/Management Server]: (ServiceStartTime) = 64422663
+00:01:04.422663 wait pair-node/C2 [component/Management Server]: (ServicePause) = 74422663
+00:01:04.422663 state component/Management Server on C2: Stopped -> Starting (start)
+00:01:14.422663 wait pair-node/C2: (ServiceStartTime) = 96415090
+00:02:14.437984 state component/Management Server on C2: Starting -> Running (started)
+00:02:35.398218 state component/Recording Server on C4: Waiting -> Running (reconnected)
 01:00:00.000000 action action/a1 [pair/V]: (SplitPair)
 01:00:00.000000 fault pair/V: (SplitPair)

@@ -7,31 +7,25 @@
 00:00:00.000000 state pair-data/C2: uptodate -> not uptodate (its partner is alone)
 01:00:00.000000 action action/a3 [network/Net1]: (FailNetwork)
 01:00:00.000000 fault network/Net1: (FailNetwork)
-01:00:00.000000 state interface/Spare - Net1: Up -> Failed (interface)
-01:00:00.000000 event node/Spare [interface/Spare - Net1]: System error -> - (the interface failed) = 1127
 01:00:00.000000 state network/Net1: Up -> Down (network)
-01:00:00.000000 event node/Spare [network/Net1]: System error -> - (no node can use this network) = 1130
 01:00:00.000000 wait pair-node/C2 [pair-node/C1]: (partner) = -1
 01:00:29.761684 loss database/Db2 [pair-node/C1]: (forced start) = 3629761684
 01:00:29.761684 state pair-data/C2: not uptodate -> uptodate (forced start)
 01:00:29.761684 state pair-node/C2: WAIT -> ALONE (lead)
 01:00:29.761684 wait pair-node/C2: (PromotionTime) = 3632229801
 01:00:32.229801 wait pair-node/C2: (StartTime) = 3632229801
-01:00:32.229801 wait pair-node/C2 [instance/MSSQLSERVER]: (SqlStartTime) = 3645884532
-01:00:45.884532 wait pair-node/C2 [instance/MSSQLSERVER]: (ServicePause) = 3655884532
-01:00:55.884532 wait pair-node/C2 [component/Management Server]: (ServiceStartTime) = 3673786617
-01:01:13.786617 wait pair-node/C2 [component/Management Server]: (ServicePause) = 3683786617
-01:01:13.786617 state component/Management Server on C2: Stopped -> Starting (start)
-01:01:23.786617 wait pair-node/C2: (ServiceStartTime) = 3708419783
-01:01:57.490541 state component/Management Server on C2: Starting -> Running (started)
+01:00:32.229801 wait pair-node/C2 [instance/MSSQLSERVER]: (SqlStartTime) = 3634835048
+01:00:34.835048 wait pair-node/C2 [instance/MSSQLSERVER]: (ServicePause) = 3644835048
+01:00:44.835048 wait pair-node/C2 [component/Management Server]: (ServiceStartTime) = 3662737133
+01:01:02.737133 wait pair-node/C2 [component/Management Server]: (ServicePause) = 3672737133
+01:01:02.737133 state component/Management Server on C2: Stopped -> Starting (start)
+01:01:12.737133 wait pair-node/C2: (ServiceStartTime) = 3697370299
+01:01:46.441057 state component/Management Server on C2: Starting -> Running (started)
 02:00:00.000000 action action/a2 [computer/C1]: (Crash)
 02:00:00.000000 fault computer/C1: (Crash)
 02:00:00.000000 action action/a4 [network/Net1]: (RepairNetwork)
 02:00:00.000000 repair network/Net1: (RepairNetwork)
-02:00:00.000000 state interface/Spare - Net1: Failed -> Up (interface)
-02:00:00.000000 event node/Spare [interface/Spare - Net1]: Operational info -> - (the interface is up again) = 1125
 02:00:00.000000 state network/Net1: Down -> Up (network)
-02:00:00.000000 event node/Spare [network/Net1]: Operational info -> - (the network is up again) = 1128
 02:00:00.000000 detect pair-node/C1 [pair-node/C2]: (split brain)
 02:00:00.000000 loss database/Db2 [pair-node/C1]: (split brain) = 3570238316
 02:00:00.000000 wait pair-node/C1 [component/Management Server]: (ServiceStopTime) = 7204920464

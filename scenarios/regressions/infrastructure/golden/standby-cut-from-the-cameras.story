@@ -16,21 +16,21 @@
 00:00:59.067115 wait pair-node/C2: (PromotionTime) = 61916347
 00:00:59.067115 state pair-data/C1: uptodate -> not uptodate (its partner is alone)
 00:01:01.916347 wait pair-node/C2: (StartTime) = 61916347
-00:01:01.916347 wait pair-node/C2 [instance/MSSQLSERVER]: (SqlStartTime) = 75991631
-00:01:15.991631 wait pair-node/C2 [instance/MSSQLSERVER]: (ServicePause) = 85991631
-00:01:15.991631 state database/Db1: OFFLINE -> RECOVERING (instance-started)
-00:01:15.991631 wait database/Db1: (analysis) = 76800307
-00:01:16.800307 wait database/Db1: 3979 -> - (redo) = 76879887
-00:01:16.879887 wait database/Db1: (undo) = 80778613
-00:01:20.778613 state database/Db1: RECOVERING -> ONLINE (undone)
-00:01:25.991631 wait pair-node/C2 [component/Management Server]: (ServiceStartTime) = 95007627
-00:01:35.007627 wait pair-node/C2 [component/Management Server]: (ServicePause) = 105007627
-00:01:35.007627 state component/Management Server on C2: Stopped -> Starting (start)
-00:01:45.007627 wait pair-node/C2: (ServiceStartTime) = 130991973
+00:01:01.916347 wait pair-node/C2 [instance/MSSQLSERVER]: (SqlStartTime) = 64640979
+00:01:04.640979 wait pair-node/C2 [instance/MSSQLSERVER]: (ServicePause) = 74640979
+00:01:04.640979 state database/Db1: OFFLINE -> RECOVERING (instance-started)
+00:01:04.640979 wait database/Db1: (analysis) = 65449655
+00:01:05.449655 wait database/Db1: 3979 -> - (redo) = 65529235
+00:01:05.529235 wait database/Db1: (undo) = 69427961
+00:01:09.427961 state database/Db1: RECOVERING -> ONLINE (undone)
+00:01:14.640979 wait pair-node/C2 [component/Management Server]: (ServiceStartTime) = 83656975
+00:01:23.656975 wait pair-node/C2 [component/Management Server]: (ServicePause) = 93656975
+00:01:23.656975 state component/Management Server on C2: Stopped -> Starting (start)
+00:01:33.656975 wait pair-node/C2: (ServiceStartTime) = 119641321
 00:02:09.887178 state computer/C1: Booting -> Running (booted)
 00:02:09.887178 state pair-node/C1: STOP -> WAIT (start)
 00:02:09.887178 wait pair-node/C1: (NodeStartTime) = 160993299
-00:02:39.442172 state component/Management Server on C2: Starting -> Running (started)
+00:02:28.091520 state component/Management Server on C2: Starting -> Running (started)
 00:02:40.993299 state pair-data/C1: not uptodate -> resynchronizing (copy)
 00:02:40.993299 wait pair-node/C1 [pair-data/C1]: (CopyRate) = 376976020
 00:06:16.976020 state pair-data/C1: resynchronizing -> uptodate (copied)

@@ -13,21 +13,21 @@
 00:00:30.000000 wait pair-node/C2: (PromotionTime) = 32988925
 00:00:30.000000 state pair-data/C1: uptodate -> not uptodate (its partner is alone)
 00:00:32.988925 wait pair-node/C2: (StartTime) = 32988925
-00:00:32.988925 wait pair-node/C2 [instance/MSSQLSERVER]: (SqlStartTime) = 50782117
-00:00:50.782117 wait pair-node/C2 [instance/MSSQLSERVER]: (ServicePause) = 60782117
-00:00:50.782117 state database/Db1: OFFLINE -> RECOVERING (instance-started)
-00:00:50.782117 wait database/Db1: (analysis) = 51764555
-00:00:51.764555 wait database/Db1: 26083 -> - (redo) = 52286215
-00:00:52.286215 wait database/Db1: (undo) = 56774134
-00:00:56.774134 state database/Db1: RECOVERING -> ONLINE (undone)
-00:01:00.782117 wait pair-node/C2 [component/Management Server]: (ServiceStartTime) = 81387666
-00:01:21.387666 wait pair-node/C2 [component/Management Server]: (ServicePause) = 91387666
-00:01:21.387666 state component/Management Server on C2: Stopped -> Starting (start)
-00:01:31.387666 wait pair-node/C2: (ServiceStartTime) = 104480614
-00:02:29.785356 state component/Management Server on C2: Starting -> Running (started)
-00:02:29.785356 work client/Log in [computer/C2]: not working -> working (all is there)
-00:02:41.902082 state component/Smart Client on C5: Waiting -> Running (reconnected)
-00:03:23.880306 state component/Recording Server on C4: Waiting -> Running (reconnected)
+00:00:32.988925 wait pair-node/C2 [instance/MSSQLSERVER]: (SqlStartTime) = 36773692
+00:00:36.773692 wait pair-node/C2 [instance/MSSQLSERVER]: (ServicePause) = 46773692
+00:00:36.773692 state database/Db1: OFFLINE -> RECOVERING (instance-started)
+00:00:36.773692 wait database/Db1: (analysis) = 37756130
+00:00:37.756130 wait database/Db1: 26083 -> - (redo) = 38277790
+00:00:38.277790 wait database/Db1: (undo) = 42765709
+00:00:42.765709 state database/Db1: RECOVERING -> ONLINE (undone)
+00:00:46.773692 wait pair-node/C2 [component/Management Server]: (ServiceStartTime) = 67379241
+00:01:07.379241 wait pair-node/C2 [component/Management Server]: (ServicePause) = 77379241
+00:01:07.379241 state component/Management Server on C2: Stopped -> Starting (start)
+00:01:17.379241 wait pair-node/C2: (ServiceStartTime) = 90472189
+00:02:15.776931 state component/Management Server on C2: Starting -> Running (started)
+00:02:15.776931 work client/Log in [computer/C2]: not working -> working (all is there)
+00:02:27.893657 state component/Smart Client on C5: Waiting -> Running (reconnected)
+00:03:09.871881 state component/Recording Server on C4: Waiting -> Running (reconnected)
 00:10:00.000000 action action/a2 [domain/F5]: (CutLink)
 00:10:00.000000 fault domain/F5: (CutLink)
 00:10:00.000000 work client/Log in: working -> not working (no Management Server that works answers at its address)

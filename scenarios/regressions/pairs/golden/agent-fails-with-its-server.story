@@ -40,59 +40,59 @@
 00:10:23.052049 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)
 00:10:23.552049 state resource/SQL Server: Failed -> OnlinePending (restart)
 00:10:23.552049 state group/SQL Server (SQLCLUSTER): Failed -> Pending (resources)
-00:11:05.041475 state resource/SQL Server: OnlinePending -> Online (call-done)
-00:11:05.041475 work resource/SQL Server [node/Cluster1]: not working -> working (started)
-00:11:05.041475 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
-00:11:05.041475 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
-00:11:05.041475 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
-00:11:05.041475 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:11:05.041475 wait database/Surveillance: (analysis) = 666128683
-00:11:05.041475 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:11:05.041475 wait database/Surveillance_IDP: (analysis) = 667354863
-00:11:05.041475 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:11:05.041475 wait database/SurveillanceLogServerV2: (analysis) = 666325234
-00:11:06.128683 wait database/Surveillance: 1057 -> - (redo) = 666149823
-00:11:06.149823 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:11:06.149823 wait database/Surveillance: (undo) = 672226434
-00:11:06.325234 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 666549334
-00:11:06.549334 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:11:06.549334 wait database/SurveillanceLogServerV2: (undo) = 673756855
-00:11:07.354863 wait database/Surveillance_IDP: 18875 -> - (redo) = 667732363
-00:11:07.732363 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:11:07.732363 wait database/Surveillance_IDP: (undo) = 675240566
-00:11:08.331021 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
-00:11:08.331021 work resource/SQL Server Agent [node/Cluster1]: not working -> working (started)
-00:11:08.331021 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
-00:11:23.930202 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
-00:11:28.779121 state component/Management Server on Cluster1: Waiting -> Running (reconnected)
-00:11:28.779121 work client/Log in [node/Cluster1]: not working -> not working (the Identity Provider does not work)
-00:11:28.779121 work client/Log in by external provider [node/Cluster1]: not working -> not working (the Identity Provider does not work)
-00:11:28.779121 work client/Configuration [node/Cluster1]: not working -> not working (the Identity Provider does not work)
-00:11:28.779121 work client/Reports [node/Cluster1]: not working -> not working (the service does not work)
-00:11:28.779121 work client/API [node/Cluster1]: not working -> not working (the service does not work)
-00:11:30.268422 state component/Identity Provider on Cluster1: Waiting -> Running (reconnected)
-00:11:30.268422 work client/Log in [node/Cluster1]: not working -> working (all is there)
-00:11:30.268422 work client/Log in by external provider [node/Cluster1]: not working -> working (all is there)
-00:11:30.268422 work client/Configuration [node/Cluster1]: not working -> working (all is there)
-00:11:33.937359 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:11:34.983190 state component/Data Collector on Cluster1: Waiting -> Running (reconnected)
-00:11:34.983190 work client/System monitor [node/Cluster1]: not working -> working (all is there)
-00:11:35.541810 state component/Report Server on Cluster1: Waiting -> Running (reconnected)
-00:11:35.541810 work client/Reports [node/Cluster1]: not working -> working (all is there)
-00:11:37.714537 state component/API Gateway on Cluster2: Waiting -> Running (reconnected)
-00:11:41.644100 state component/API Gateway on Cluster1: Waiting -> Running (reconnected)
-00:11:41.644100 work client/API [node/Cluster1]: not working -> working (all is there)
-00:11:44.131873 state component/Log Server on Cluster1: Waiting -> Running (reconnected)
-00:11:44.131873 work client/Logging [node/Cluster1]: not working -> working (all is there)
-00:11:47.865456 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:11:49.295356 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
-00:11:53.435409 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
-00:11:56.965941 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
-00:12:02.325560 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
-00:12:05.374432 state component/Event Server on Cluster1: Waiting -> Running (reconnected)
-00:12:05.374432 work client/Events and alarms [node/Cluster1]: not working -> working (all is there)
-00:12:13.479954 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
-00:12:13.479954 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
+00:10:43.520720 state resource/SQL Server: OnlinePending -> Online (call-done)
+00:10:43.520720 work resource/SQL Server [node/Cluster1]: not working -> working (started)
+00:10:43.520720 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+00:10:43.520720 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
+00:10:43.520720 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
+00:10:43.520720 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:10:43.520720 wait database/Surveillance: (analysis) = 644607928
+00:10:43.520720 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:10:43.520720 wait database/Surveillance_IDP: (analysis) = 645834108
+00:10:43.520720 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:10:43.520720 wait database/SurveillanceLogServerV2: (analysis) = 644804479
+00:10:44.607928 wait database/Surveillance: 1057 -> - (redo) = 644629068
+00:10:44.629068 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:10:44.629068 wait database/Surveillance: (undo) = 650705679
+00:10:44.804479 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 645028579
+00:10:45.028579 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:10:45.028579 wait database/SurveillanceLogServerV2: (undo) = 652236100
+00:10:45.834108 wait database/Surveillance_IDP: 18875 -> - (redo) = 646211608
+00:10:46.211608 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:10:46.211608 wait database/Surveillance_IDP: (undo) = 653719811
+00:10:46.810266 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
+00:10:46.810266 work resource/SQL Server Agent [node/Cluster1]: not working -> working (started)
+00:10:46.810266 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
+00:11:02.409447 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
+00:11:07.258366 state component/Management Server on Cluster1: Waiting -> Running (reconnected)
+00:11:07.258366 work client/Log in [node/Cluster1]: not working -> not working (the Identity Provider does not work)
+00:11:07.258366 work client/Log in by external provider [node/Cluster1]: not working -> not working (the Identity Provider does not work)
+00:11:07.258366 work client/Configuration [node/Cluster1]: not working -> not working (the Identity Provider does not work)
+00:11:07.258366 work client/Reports [node/Cluster1]: not working -> not working (the service does not work)
+00:11:07.258366 work client/API [node/Cluster1]: not working -> not working (the service does not work)
+00:11:08.747667 state component/Identity Provider on Cluster1: Waiting -> Running (reconnected)
+00:11:08.747667 work client/Log in [node/Cluster1]: not working -> working (all is there)
+00:11:08.747667 work client/Log in by external provider [node/Cluster1]: not working -> working (all is there)
+00:11:08.747667 work client/Configuration [node/Cluster1]: not working -> working (all is there)
+00:11:12.416604 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:11:13.462435 state component/Data Collector on Cluster1: Waiting -> Running (reconnected)
+00:11:13.462435 work client/System monitor [node/Cluster1]: not working -> working (all is there)
+00:11:14.021055 state component/Report Server on Cluster1: Waiting -> Running (reconnected)
+00:11:14.021055 work client/Reports [node/Cluster1]: not working -> working (all is there)
+00:11:16.193782 state component/API Gateway on Cluster2: Waiting -> Running (reconnected)
+00:11:20.123345 state component/API Gateway on Cluster1: Waiting -> Running (reconnected)
+00:11:20.123345 work client/API [node/Cluster1]: not working -> working (all is there)
+00:11:22.611118 state component/Log Server on Cluster1: Waiting -> Running (reconnected)
+00:11:22.611118 work client/Logging [node/Cluster1]: not working -> working (all is there)
+00:11:26.344701 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:11:27.774601 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:11:31.914654 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
+00:11:35.445186 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
+00:11:40.804805 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
+00:11:43.853677 state component/Event Server on Cluster1: Waiting -> Running (reconnected)
+00:11:43.853677 work client/Events and alarms [node/Cluster1]: not working -> working (all is there)
+00:11:51.959199 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
+00:11:51.959199 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
 00:20:00.000000 action action/fault2 [resource/Milestone XProtect Log Server]: (HangMonitor)
 00:20:00.000000 fault resource/Milestone XProtect Log Server: (HangMonitor)
 00:25:01.431613 detect resource/Milestone XProtect Log Server [node/Cluster1]: (deadlock) = 1201431613
@@ -236,6 +236,30 @@
 00:25:16.341014 work resource/Milestone XProtect Management Server [node/Cluster1]: not working -> working (started)
 00:25:16.341014 state resource/Milestone XProtect Event Server: Offline -> OnlinePending (bring-online)
 00:25:16.341014 state component/Management Server on Cluster1: Stopped -> Starting (start)
+00:25:18.031094 state resource/SQL Server: OnlinePending -> Online (call-done)
+00:25:18.031094 work resource/SQL Server [node/Cluster2]: not working -> working (started)
+00:25:18.031094 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+00:25:18.031094 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
+00:25:18.031094 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
+00:25:18.031094 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:25:18.031094 wait database/Surveillance: (analysis) = 1519610943
+00:25:18.031094 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:25:18.031094 wait database/Surveillance_IDP: (analysis) = 1519736556
+00:25:18.031094 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:25:18.031094 wait database/SurveillanceLogServerV2: (analysis) = 1518820110
+00:25:18.820110 wait database/SurveillanceLogServerV2: 11921 -> - (redo) = 1519058530
+00:25:19.058530 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:25:19.058530 wait database/SurveillanceLogServerV2: (undo) = 1524164697
+00:25:19.610943 wait database/Surveillance: 1773 -> - (redo) = 1519646403
+00:25:19.646403 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:25:19.646403 wait database/Surveillance: (undo) = 1524970115
+00:25:19.736556 wait database/Surveillance_IDP: 19590 -> - (redo) = 1520128356
+00:25:20.128356 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:25:20.128356 wait database/Surveillance_IDP: (undo) = 1524022745
+00:25:23.324634 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
+00:25:23.324634 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
+00:25:23.324634 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
+00:25:23.324634 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
 00:25:24.304671 state resource/Milestone XProtect Event Server: OnlinePending -> Online (call-done)
 00:25:24.304671 work resource/Milestone XProtect Event Server [node/Cluster1]: not working -> working (started)
 00:25:24.304671 state component/Event Server on Cluster1: Stopped -> Starting (start)
@@ -247,42 +271,22 @@
 00:25:28.484934 state group/Milestone XProtect Management Server: Pending -> Online (resources)
 00:25:28.484934 state component/Log Server on Cluster1: Stopped -> Starting (start)
 00:25:31.888246 state component/Data Collector on Cluster1: Starting -> Waiting (started)
-00:25:34.310161 state component/Log Server on Cluster1: Starting -> Waiting (started)
-00:25:44.139213 state resource/SQL Server: OnlinePending -> Online (call-done)
-00:25:44.139213 work resource/SQL Server [node/Cluster2]: not working -> working (started)
-00:25:44.139213 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
-00:25:44.139213 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
-00:25:44.139213 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
-00:25:44.139213 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:25:44.139213 wait database/Surveillance: (analysis) = 1545719062
-00:25:44.139213 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:25:44.139213 wait database/Surveillance_IDP: (analysis) = 1545844675
-00:25:44.139213 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:25:44.139213 wait database/SurveillanceLogServerV2: (analysis) = 1544928229
-00:25:44.928229 wait database/SurveillanceLogServerV2: 11921 -> - (redo) = 1545166649
-00:25:45.166649 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:25:45.166649 wait database/SurveillanceLogServerV2: (undo) = 1550272816
-00:25:45.719062 wait database/Surveillance: 1773 -> - (redo) = 1545754522
-00:25:45.754522 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:25:45.754522 wait database/Surveillance: (undo) = 1551078234
-00:25:45.844675 wait database/Surveillance_IDP: 19590 -> - (redo) = 1546236475
-00:25:46.236475 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:25:46.236475 wait database/Surveillance_IDP: (undo) = 1550130864
+00:25:34.310161 state component/Log Server on Cluster1: Starting -> Running (started)
+00:25:34.310161 work client/Logging [node/Cluster1]: not working -> working (all is there)
+00:25:38.260468 state component/Report Server on Cluster1: Waiting -> Running (reconnected)
+00:25:39.413745 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
 00:25:47.745543 state component/Event Server on Cluster1: Starting -> Waiting (started)
-00:25:49.432753 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
-00:25:49.432753 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
-00:25:49.432753 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
-00:25:49.432753 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
-00:26:03.911717 state component/Log Server on Cluster1: Waiting -> Running (reconnected)
-00:26:03.911717 work client/Logging [node/Cluster1]: not working -> working (all is there)
-00:26:04.368587 state component/Report Server on Cluster1: Waiting -> Running (reconnected)
+00:25:59.309354 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
 00:26:05.448260 state component/Management Server on Cluster1: Starting -> Running (started)
 00:26:05.448260 work client/Log in [node/Cluster1]: not working -> not working (the Identity Provider does not work)
 00:26:05.448260 work client/Log in by external provider [node/Cluster1]: not working -> not working (the Identity Provider does not work)
 00:26:05.448260 work client/Configuration [node/Cluster1]: not working -> not working (the Identity Provider does not work)
 00:26:05.448260 work client/Reports [node/Cluster1]: not working -> working (all is there)
 00:26:05.448260 work client/API [node/Cluster1]: not working -> not working (the service does not work)
-00:26:05.521864 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
+00:26:05.795231 state component/Identity Provider on Cluster1: Waiting -> Running (reconnected)
+00:26:05.795231 work client/Log in [node/Cluster1]: not working -> working (all is there)
+00:26:05.795231 work client/Log in by external provider [node/Cluster1]: not working -> working (all is there)
+00:26:05.795231 work client/Configuration [node/Cluster1]: not working -> working (all is there)
 00:26:08.133799 state component/API Gateway on Cluster1: Waiting -> Running (reconnected)
 00:26:08.133799 work client/API [node/Cluster1]: not working -> working (all is there)
 00:26:11.167076 state component/Data Collector on Cluster1: Waiting -> Running (reconnected)
@@ -292,11 +296,6 @@
 00:26:17.549720 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
 00:26:18.837829 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
 00:26:23.228777 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:26:25.417473 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
-00:26:31.903350 state component/Identity Provider on Cluster1: Waiting -> Running (reconnected)
-00:26:31.903350 work client/Log in [node/Cluster1]: not working -> working (all is there)
-00:26:31.903350 work client/Log in by external provider [node/Cluster1]: not working -> working (all is there)
-00:26:31.903350 work client/Configuration [node/Cluster1]: not working -> working (all is there)
 00:26:41.669736 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
 00:26:41.669736 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
 00:26:54.725384 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)

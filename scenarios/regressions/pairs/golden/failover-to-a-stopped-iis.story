@@ -156,40 +156,39 @@
 00:11:31.152071 state resource/Milestone XProtect Data Collector Server: OnlinePending -> Online (call-done)
 00:11:31.152071 work resource/Milestone XProtect Data Collector Server [node/Cluster2]: not working -> working (started)
 00:11:31.152071 state component/Data Collector on Cluster2: Stopped -> Starting (start)
+00:11:32.205339 state resource/SQL Server: OnlinePending -> Online (call-done)
+00:11:32.205339 work resource/SQL Server [node/Cluster2]: not working -> working (started)
+00:11:32.205339 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+00:11:32.205339 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
+00:11:32.205339 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
+00:11:32.205339 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:11:32.205339 wait database/Surveillance: (analysis) = 693292547
+00:11:32.205339 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:11:32.205339 wait database/Surveillance_IDP: (analysis) = 694518727
+00:11:32.205339 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:11:32.205339 wait database/SurveillanceLogServerV2: (analysis) = 693489098
+00:11:33.292547 wait database/Surveillance: 21057 -> - (redo) = 693713687
+00:11:33.489098 wait database/SurveillanceLogServerV2: 1205 -> - (redo) = 693513198
+00:11:33.513198 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:11:33.513198 wait database/SurveillanceLogServerV2: (undo) = 700720719
+00:11:33.713687 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:11:33.713687 wait database/Surveillance: (undo) = 699790298
+00:11:34.518727 wait database/Surveillance_IDP: 8875 -> - (redo) = 694696227
+00:11:34.696227 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:11:34.696227 wait database/Surveillance_IDP: (undo) = 702204430
 00:11:35.031808 state resource/Milestone XProtect Log Server: OnlinePending -> Online (call-done)
 00:11:35.031808 work resource/Milestone XProtect Log Server [node/Cluster2]: not working -> working (started)
 00:11:35.031808 state group/Milestone XProtect Management Server: Pending -> Online (resources)
 00:11:35.031808 event node/Cluster2 [group/Milestone XProtect Management Server]: Operational info -> - (the role is online) = 1201
 00:11:35.031808 state component/Log Server on Cluster2: Stopped -> Starting (start)
+00:11:35.494885 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
+00:11:35.494885 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
+00:11:35.494885 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
+00:11:35.494885 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
 00:11:39.501138 state component/Data Collector on Cluster2: Starting -> Waiting (started)
-00:11:44.222507 state component/Log Server on Cluster2: Starting -> Waiting (started)
-00:11:53.726094 state resource/SQL Server: OnlinePending -> Online (call-done)
-00:11:53.726094 work resource/SQL Server [node/Cluster2]: not working -> working (started)
-00:11:53.726094 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
-00:11:53.726094 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
-00:11:53.726094 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
-00:11:53.726094 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:11:53.726094 wait database/Surveillance: (analysis) = 714813302
-00:11:53.726094 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:11:53.726094 wait database/Surveillance_IDP: (analysis) = 716039482
-00:11:53.726094 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:11:53.726094 wait database/SurveillanceLogServerV2: (analysis) = 715009853
-00:11:54.813302 wait database/Surveillance: 21057 -> - (redo) = 715234442
-00:11:55.009853 wait database/SurveillanceLogServerV2: 1205 -> - (redo) = 715033953
-00:11:55.033953 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:11:55.033953 wait database/SurveillanceLogServerV2: (undo) = 722241474
-00:11:55.234442 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:11:55.234442 wait database/Surveillance: (undo) = 721311053
-00:11:56.039482 wait database/Surveillance_IDP: 8875 -> - (redo) = 716216982
-00:11:56.216982 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:11:56.216982 wait database/Surveillance_IDP: (undo) = 723725185
-00:11:57.015640 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
-00:11:57.015640 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
-00:11:57.015640 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
-00:11:57.015640 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
+00:11:44.222507 state component/Log Server on Cluster2: Starting -> Running (started)
+00:11:44.222507 work client/Logging [node/Cluster2]: not working -> working (all is there)
 00:12:01.029519 state component/Event Server on Cluster2: Starting -> Waiting (started)
-00:12:18.469105 state component/Log Server on Cluster2: Waiting -> Running (reconnected)
-00:12:18.469105 work client/Logging [node/Cluster2]: not working -> working (all is there)
 00:12:40.589059 state component/Management Server on Cluster2: Starting -> Running (started)
 00:12:40.589059 work client/Log in [node/Cluster2]: not working -> not working (the Identity Provider does not work)
 00:12:40.589059 work client/Log in by external provider [node/Cluster2]: not working -> not working (the Identity Provider does not work)

@@ -147,39 +147,43 @@
 00:11:30.273584 state resource/Milestone XProtect Data Collector Server: OnlinePending -> Online (call-done)
 00:11:30.273584 work resource/Milestone XProtect Data Collector Server [node/Cluster2]: not working -> working (started)
 00:11:30.273584 state component/Data Collector on Cluster2: Stopped -> Starting (start)
+00:11:31.326852 state resource/SQL Server: OnlinePending -> Online (call-done)
+00:11:31.326852 work resource/SQL Server [node/Cluster2]: not working -> working (started)
+00:11:31.326852 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+00:11:31.326852 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
+00:11:31.326852 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
+00:11:31.326852 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:11:31.326852 wait database/Surveillance: (analysis) = 692414060
+00:11:31.326852 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:11:31.326852 wait database/Surveillance_IDP: (analysis) = 693640240
+00:11:31.326852 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:11:31.326852 wait database/SurveillanceLogServerV2: (analysis) = 692610611
+00:11:32.414060 wait database/Surveillance: 1057 -> - (redo) = 692435200
+00:11:32.435200 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:11:32.435200 wait database/Surveillance: (undo) = 698511811
+00:11:32.610611 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 692834711
+00:11:32.834711 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:11:32.834711 wait database/SurveillanceLogServerV2: (undo) = 700042232
+00:11:33.640240 wait database/Surveillance_IDP: 18875 -> - (redo) = 694017740
+00:11:34.017740 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:11:34.017740 wait database/Surveillance_IDP: (undo) = 701525943
 00:11:34.153321 state resource/Milestone XProtect Log Server: OnlinePending -> Online (call-done)
 00:11:34.153321 work resource/Milestone XProtect Log Server [node/Cluster2]: not working -> working (started)
 00:11:34.153321 state group/Milestone XProtect Management Server: Pending -> Online (resources)
 00:11:34.153321 event node/Cluster2 [group/Milestone XProtect Management Server]: Operational info -> - (the role is online) = 1201
 00:11:34.153321 state component/Log Server on Cluster2: Stopped -> Starting (start)
+00:11:34.616398 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
+00:11:34.616398 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
+00:11:34.616398 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
+00:11:34.616398 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
 00:11:38.622651 state component/Data Collector on Cluster2: Starting -> Waiting (started)
-00:11:43.344020 state component/Log Server on Cluster2: Starting -> Waiting (started)
-00:11:52.847607 state resource/SQL Server: OnlinePending -> Online (call-done)
-00:11:52.847607 work resource/SQL Server [node/Cluster2]: not working -> working (started)
-00:11:52.847607 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
-00:11:52.847607 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
-00:11:52.847607 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
-00:11:52.847607 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:11:52.847607 wait database/Surveillance: (analysis) = 713934815
-00:11:52.847607 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:11:52.847607 wait database/Surveillance_IDP: (analysis) = 715160995
-00:11:52.847607 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:11:52.847607 wait database/SurveillanceLogServerV2: (analysis) = 714131366
-00:11:53.934815 wait database/Surveillance: 1057 -> - (redo) = 713955955
-00:11:53.955955 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:11:53.955955 wait database/Surveillance: (undo) = 720032566
-00:11:54.131366 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 714355466
-00:11:54.355466 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:11:54.355466 wait database/SurveillanceLogServerV2: (undo) = 721562987
-00:11:55.160995 wait database/Surveillance_IDP: 18875 -> - (redo) = 715538495
-00:11:55.538495 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:11:55.538495 wait database/Surveillance_IDP: (undo) = 723046698
-00:11:56.137153 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
-00:11:56.137153 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
-00:11:56.137153 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
-00:11:56.137153 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
+00:11:43.344020 state component/Log Server on Cluster2: Starting -> Running (started)
+00:11:43.344020 work client/Logging [node/Cluster2]: not working -> working (all is there)
+00:11:50.215579 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
+00:11:56.553799 state component/Identity Provider on Cluster1: Waiting -> Running (reconnected)
 00:12:00.000000 state service/Cluster1: RestartWait -> Starting (start)
 00:12:00.151032 state component/Event Server on Cluster2: Starting -> Waiting (started)
+00:12:01.827187 state component/Report Server on Cluster1: Waiting -> Running (reconnected)
 00:12:07.655556 state service/Cluster1: Starting -> Joining (loaded)
 00:12:07.655556 state node/Cluster1: Down -> Joining (membership)
 00:12:11.278110 state service/Cluster1: Joining -> Running (joined)
@@ -192,19 +196,13 @@
 00:12:11.278110 state interface/Cluster1 - Public: Unavailable -> Up (interface)
 00:12:11.278110 state interface/Cluster1 - Heartbeat: Unavailable -> Up (interface)
 00:12:11.278110 state interface/Cluster1 - iSCSI: Unavailable -> Up (interface)
-00:12:11.736334 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
-00:12:17.790618 state component/Log Server on Cluster2: Waiting -> Running (reconnected)
-00:12:17.790618 work client/Logging [node/Cluster2]: not working -> working (all is there)
-00:12:18.074554 state component/Identity Provider on Cluster1: Waiting -> Running (reconnected)
-00:12:23.347942 state component/Report Server on Cluster1: Waiting -> Running (reconnected)
+00:12:23.251318 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
 00:12:39.710572 state component/Management Server on Cluster2: Starting -> Running (started)
 00:12:39.710572 work client/Log in [node/Cluster2]: not working -> working (all is there)
 00:12:39.710572 work client/Log in by external provider [node/Cluster2]: not working -> working (all is there)
 00:12:39.710572 work client/Configuration [node/Cluster2]: not working -> working (all is there)
-00:12:39.710572 work client/Reports [node/Cluster2]: not working -> not working (the service does not work)
+00:12:39.710572 work client/Reports [node/Cluster2]: not working -> working (all is there)
 00:12:39.710572 work client/API [node/Cluster2]: not working -> not working (the service does not work)
-00:12:44.772073 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
-00:12:44.772073 work client/Reports [node/Cluster2]: not working -> working (all is there)
 00:12:44.868810 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
 00:12:48.645988 state component/API Gateway on Cluster2: Waiting -> Running (reconnected)
 00:12:48.645988 work client/API [node/Cluster2]: not working -> working (all is there)

@@ -186,55 +186,53 @@
 00:10:40.984002 work resource/Milestone XProtect Management Server [node/Cluster2]: not working -> working (started)
 00:10:40.984002 state resource/Milestone XProtect Event Server: Offline -> OnlinePending (bring-online)
 00:10:40.984002 state component/Management Server on Cluster2: Stopped -> Starting (start)
+00:10:48.935005 state resource/SQL Server: OnlinePending -> Online (call-done)
+00:10:48.935005 work resource/SQL Server [node/Cluster2]: not working -> working (started)
+00:10:48.935005 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+00:10:48.935005 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
+00:10:48.935005 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
+00:10:48.935005 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:10:48.935005 wait database/Surveillance: (analysis) = 650022213
+00:10:48.935005 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:10:48.935005 wait database/Surveillance_IDP: (analysis) = 651248393
+00:10:48.935005 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:10:48.935005 wait database/SurveillanceLogServerV2: (analysis) = 650218764
 00:10:48.947659 state resource/Milestone XProtect Event Server: OnlinePending -> Online (call-done)
 00:10:48.947659 work resource/Milestone XProtect Event Server [node/Cluster2]: not working -> working (started)
 00:10:48.947659 state component/Event Server on Cluster2: Stopped -> Starting (start)
 00:10:49.248185 state resource/Milestone XProtect Data Collector Server: OnlinePending -> Online (call-done)
 00:10:49.248185 work resource/Milestone XProtect Data Collector Server [node/Cluster2]: not working -> working (started)
 00:10:49.248185 state component/Data Collector on Cluster2: Stopped -> Starting (start)
+00:10:50.022213 wait database/Surveillance: 12201 -> - (redo) = 650266233
+00:10:50.218764 wait database/SurveillanceLogServerV2: 22350 -> - (redo) = 650665764
+00:10:50.266233 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:10:50.266233 wait database/Surveillance: (undo) = 656342844
+00:10:50.665764 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:10:50.665764 wait database/SurveillanceLogServerV2: (undo) = 657873285
+00:10:51.248393 wait database/Surveillance_IDP: 19 -> - (redo) = 651248773
+00:10:51.248773 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:10:51.248773 wait database/Surveillance_IDP: (undo) = 658756976
+00:10:52.224551 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
+00:10:52.224551 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
+00:10:52.224551 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
+00:10:52.224551 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
 00:10:53.127922 state resource/Milestone XProtect Log Server: OnlinePending -> Online (call-done)
 00:10:53.127922 work resource/Milestone XProtect Log Server [node/Cluster2]: not working -> working (started)
 00:10:53.127922 state group/Milestone XProtect Management Server: Pending -> Online (resources)
 00:10:53.127922 event node/Cluster2 [group/Milestone XProtect Management Server]: Operational info -> - (the role is online) = 1201
 00:10:53.127922 state component/Log Server on Cluster2: Stopped -> Starting (start)
 00:10:57.597252 state component/Data Collector on Cluster2: Starting -> Waiting (started)
-00:11:02.318621 state component/Log Server on Cluster2: Starting -> Waiting (started)
-00:11:10.455760 state resource/SQL Server: OnlinePending -> Online (call-done)
-00:11:10.455760 work resource/SQL Server [node/Cluster2]: not working -> working (started)
-00:11:10.455760 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
-00:11:10.455760 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
-00:11:10.455760 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
-00:11:10.455760 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:11:10.455760 wait database/Surveillance: (analysis) = 671542968
-00:11:10.455760 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:11:10.455760 wait database/Surveillance_IDP: (analysis) = 672769148
-00:11:10.455760 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:11:10.455760 wait database/SurveillanceLogServerV2: (analysis) = 671739519
-00:11:11.542968 wait database/Surveillance: 12201 -> - (redo) = 671786988
-00:11:11.739519 wait database/SurveillanceLogServerV2: 22350 -> - (redo) = 672186519
-00:11:11.786988 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:11:11.786988 wait database/Surveillance: (undo) = 677863599
-00:11:12.186519 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:11:12.186519 wait database/SurveillanceLogServerV2: (undo) = 679394040
-00:11:12.769148 wait database/Surveillance_IDP: 19 -> - (redo) = 672769528
-00:11:12.769528 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:11:12.769528 wait database/Surveillance_IDP: (undo) = 680277731
-00:11:13.745306 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
-00:11:13.745306 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
-00:11:13.745306 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
-00:11:13.745306 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
+00:11:02.318621 state component/Log Server on Cluster2: Starting -> Running (started)
+00:11:02.318621 work client/Logging [node/Cluster2]: not working -> working (all is there)
+00:11:07.446612 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
 00:11:19.125633 state component/Event Server on Cluster2: Starting -> Waiting (started)
-00:11:28.967367 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
-00:11:35.621671 state component/Log Server on Cluster2: Waiting -> Running (reconnected)
-00:11:35.621671 work client/Logging [node/Cluster2]: not working -> working (all is there)
+00:11:41.082351 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
 00:11:58.685173 state component/Management Server on Cluster2: Starting -> Running (started)
 00:11:58.685173 work client/Log in [node/Cluster2]: not working -> working (all is there)
 00:11:58.685173 work client/Log in by external provider [node/Cluster2]: not working -> working (all is there)
 00:11:58.685173 work client/Configuration [node/Cluster2]: not working -> working (all is there)
-00:11:58.685173 work client/Reports [node/Cluster2]: not working -> not working (the service does not work)
+00:11:58.685173 work client/Reports [node/Cluster2]: not working -> working (all is there)
 00:11:58.685173 work client/API [node/Cluster2]: not working -> not working (the service does not work)
-00:12:02.603106 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
-00:12:02.603106 work client/Reports [node/Cluster2]: not working -> working (all is there)
 00:12:03.843411 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
 00:12:07.620589 state component/API Gateway on Cluster2: Waiting -> Running (reconnected)
 00:12:07.620589 work client/API [node/Cluster2]: not working -> working (all is there)

@@ -138,62 +138,57 @@
 00:15:29.844090 state resource/Milestone XProtect Data Collector Server: OnlinePending -> Online (call-done)
 00:15:29.844090 work resource/Milestone XProtect Data Collector Server [node/Cluster1]: not working -> working (started)
 00:15:29.844090 state component/Data Collector on Cluster1: Stopped -> Starting (start)
+00:15:30.897358 state resource/SQL Server: OnlinePending -> Online (call-done)
+00:15:30.897358 work resource/SQL Server [node/Cluster1]: not working -> working (started)
+00:15:30.897358 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+00:15:30.897358 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
+00:15:30.897358 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
+00:15:30.897358 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:15:30.897358 wait database/Surveillance: (analysis) = 931984566
+00:15:30.897358 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:15:30.897358 wait database/Surveillance_IDP: (analysis) = 933210746
+00:15:30.897358 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:15:30.897358 wait database/SurveillanceLogServerV2: (analysis) = 932181117
+00:15:31.984566 wait database/Surveillance: 4392 -> - (redo) = 932072406
+00:15:32.072406 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:15:32.072406 wait database/Surveillance: (undo) = 938149017
+00:15:32.181117 wait database/SurveillanceLogServerV2: 14540 -> - (redo) = 932471917
+00:15:32.471917 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:15:32.471917 wait database/SurveillanceLogServerV2: (undo) = 939679438
+00:15:33.210746 wait database/Surveillance_IDP: 22210 -> - (redo) = 933654946
+00:15:33.654946 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:15:33.654946 wait database/Surveillance_IDP: (undo) = 941163149
 00:15:33.723827 state resource/Milestone XProtect Log Server: OnlinePending -> Online (call-done)
 00:15:33.723827 work resource/Milestone XProtect Log Server [node/Cluster1]: not working -> working (started)
 00:15:33.723827 state group/Milestone XProtect Management Server: Pending -> Online (resources)
 00:15:33.723827 state component/Log Server on Cluster1: Stopped -> Starting (start)
+00:15:34.186904 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
+00:15:34.186904 work resource/SQL Server Agent [node/Cluster1]: not working -> working (started)
+00:15:34.186904 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
 00:15:37.127139 state component/Data Collector on Cluster1: Starting -> Waiting (started)
-00:15:39.549054 state component/Log Server on Cluster1: Starting -> Waiting (started)
-00:15:52.418113 state resource/SQL Server: OnlinePending -> Online (call-done)
-00:15:52.418113 work resource/SQL Server [node/Cluster1]: not working -> working (started)
-00:15:52.418113 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
-00:15:52.418113 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
-00:15:52.418113 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
-00:15:52.418113 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:15:52.418113 wait database/Surveillance: (analysis) = 953505321
-00:15:52.418113 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:15:52.418113 wait database/Surveillance_IDP: (analysis) = 954731501
-00:15:52.418113 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:15:52.418113 wait database/SurveillanceLogServerV2: (analysis) = 953701872
+00:15:39.549054 state component/Log Server on Cluster1: Starting -> Running (started)
+00:15:39.549054 work client/Logging [node/Cluster1]: not working -> working (all is there)
+00:15:49.852785 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
 00:15:52.984436 state component/Event Server on Cluster1: Starting -> Waiting (started)
-00:15:53.505321 wait database/Surveillance: 4392 -> - (redo) = 953593161
-00:15:53.593161 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:15:53.593161 wait database/Surveillance: (undo) = 959669772
-00:15:53.701872 wait database/SurveillanceLogServerV2: 14540 -> - (redo) = 953992672
-00:15:53.992672 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:15:53.992672 wait database/SurveillanceLogServerV2: (undo) = 961200193
-00:15:54.731501 wait database/Surveillance_IDP: 22210 -> - (redo) = 955175701
-00:15:55.175701 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:15:55.175701 wait database/Surveillance_IDP: (undo) = 962683904
-00:15:55.707659 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
-00:15:55.707659 work resource/SQL Server Agent [node/Cluster1]: not working -> working (started)
-00:15:55.707659 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
+00:15:56.191005 state component/Identity Provider on Cluster1: Waiting -> Running (reconnected)
+00:16:01.464393 state component/Report Server on Cluster1: Waiting -> Running (reconnected)
 00:16:10.687153 state component/Management Server on Cluster1: Starting -> Running (started)
-00:16:10.687153 work client/Log in [node/Cluster1]: not working -> not working (the Identity Provider does not work)
-00:16:10.687153 work client/Log in by external provider [node/Cluster1]: not working -> not working (the Identity Provider does not work)
-00:16:10.687153 work client/Configuration [node/Cluster1]: not working -> not working (the Identity Provider does not work)
-00:16:10.687153 work client/Reports [node/Cluster1]: not working -> not working (the service does not work)
+00:16:10.687153 work client/Log in [node/Cluster1]: not working -> working (all is there)
+00:16:10.687153 work client/Log in by external provider [node/Cluster1]: not working -> working (all is there)
+00:16:10.687153 work client/Configuration [node/Cluster1]: not working -> working (all is there)
+00:16:10.687153 work client/Reports [node/Cluster1]: not working -> working (all is there)
 00:16:10.687153 work client/API [node/Cluster1]: not working -> not working (the service does not work)
-00:16:11.373540 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
 00:16:15.845391 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
 00:16:16.891222 state component/Data Collector on Cluster1: Waiting -> Running (reconnected)
 00:16:16.891222 work client/System monitor [node/Cluster1]: not working -> working (all is there)
-00:16:17.711760 state component/Identity Provider on Cluster1: Waiting -> Running (reconnected)
-00:16:17.711760 work client/Log in [node/Cluster1]: not working -> working (all is there)
-00:16:17.711760 work client/Log in by external provider [node/Cluster1]: not working -> working (all is there)
-00:16:17.711760 work client/Configuration [node/Cluster1]: not working -> working (all is there)
 00:16:19.622569 state component/API Gateway on Cluster2: Waiting -> Running (reconnected)
-00:16:22.985148 state component/Report Server on Cluster1: Waiting -> Running (reconnected)
-00:16:22.985148 work client/Reports [node/Cluster1]: not working -> working (all is there)
+00:16:22.888524 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
 00:16:23.552132 state component/API Gateway on Cluster1: Waiting -> Running (reconnected)
 00:16:23.552132 work client/API [node/Cluster1]: not working -> working (all is there)
 00:16:29.773488 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
 00:16:31.203388 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
-00:16:31.575211 state component/Log Server on Cluster1: Waiting -> Running (reconnected)
-00:16:31.575211 work client/Logging [node/Cluster1]: not working -> working (all is there)
 00:16:35.343441 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
 00:16:44.233592 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
-00:16:44.409279 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
 00:16:47.282464 state component/Event Server on Cluster1: Waiting -> Running (reconnected)
 00:16:47.282464 work client/Events and alarms [node/Cluster1]: not working -> working (all is there)
 00:16:55.387986 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)

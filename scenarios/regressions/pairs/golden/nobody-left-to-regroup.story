@@ -164,50 +164,48 @@
 00:12:32.246495 state resource/Milestone XProtect Data Collector Server: OnlinePending -> Online (call-done)
 00:12:32.246495 work resource/Milestone XProtect Data Collector Server [node/Cluster2]: not working -> working (started)
 00:12:32.246495 state component/Data Collector on Cluster2: Stopped -> Starting (start)
+00:12:33.299763 state resource/SQL Server: OnlinePending -> Online (call-done)
+00:12:33.299763 work resource/SQL Server [node/Cluster2]: not working -> working (started)
+00:12:33.299763 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+00:12:33.299763 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
+00:12:33.299763 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
+00:12:33.299763 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:12:33.299763 wait database/Surveillance: (analysis) = 754386971
+00:12:33.299763 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:12:33.299763 wait database/Surveillance_IDP: (analysis) = 755613151
+00:12:33.299763 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:12:33.299763 wait database/SurveillanceLogServerV2: (analysis) = 754583522
+00:12:34.386971 wait database/Surveillance: 21057 -> - (redo) = 754808111
+00:12:34.583522 wait database/SurveillanceLogServerV2: 1205 -> - (redo) = 754607622
+00:12:34.607622 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:12:34.607622 wait database/SurveillanceLogServerV2: (undo) = 761815143
+00:12:34.808111 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:12:34.808111 wait database/Surveillance: (undo) = 760884722
+00:12:35.613151 wait database/Surveillance_IDP: 8875 -> - (redo) = 755790651
+00:12:35.790651 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:12:35.790651 wait database/Surveillance_IDP: (undo) = 763298854
 00:12:36.126232 state resource/Milestone XProtect Log Server: OnlinePending -> Online (call-done)
 00:12:36.126232 work resource/Milestone XProtect Log Server [node/Cluster2]: not working -> working (started)
 00:12:36.126232 state group/Milestone XProtect Management Server: Pending -> Online (resources)
 00:12:36.126232 event node/Cluster2 [group/Milestone XProtect Management Server]: Operational info -> - (the role is online) = 1201
 00:12:36.126232 state component/Log Server on Cluster2: Stopped -> Starting (start)
+00:12:36.589309 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
+00:12:36.589309 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
+00:12:36.589309 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
+00:12:36.589309 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
 00:12:40.595562 state component/Data Collector on Cluster2: Starting -> Waiting (started)
-00:12:45.316931 state component/Log Server on Cluster2: Starting -> Waiting (started)
-00:12:54.820518 state resource/SQL Server: OnlinePending -> Online (call-done)
-00:12:54.820518 work resource/SQL Server [node/Cluster2]: not working -> working (started)
-00:12:54.820518 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
-00:12:54.820518 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
-00:12:54.820518 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
-00:12:54.820518 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:12:54.820518 wait database/Surveillance: (analysis) = 775907726
-00:12:54.820518 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:12:54.820518 wait database/Surveillance_IDP: (analysis) = 777133906
-00:12:54.820518 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:12:54.820518 wait database/SurveillanceLogServerV2: (analysis) = 776104277
-00:12:55.907726 wait database/Surveillance: 21057 -> - (redo) = 776328866
-00:12:56.104277 wait database/SurveillanceLogServerV2: 1205 -> - (redo) = 776128377
-00:12:56.128377 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:12:56.128377 wait database/SurveillanceLogServerV2: (undo) = 783335898
-00:12:56.328866 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:12:56.328866 wait database/Surveillance: (undo) = 782405477
-00:12:57.133906 wait database/Surveillance_IDP: 8875 -> - (redo) = 777311406
-00:12:57.311406 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:12:57.311406 wait database/Surveillance_IDP: (undo) = 784819609
-00:12:58.110064 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
-00:12:58.110064 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
-00:12:58.110064 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
-00:12:58.110064 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
+00:12:45.316931 state component/Log Server on Cluster2: Starting -> Running (started)
+00:12:45.316931 work client/Logging [node/Cluster2]: not working -> working (all is there)
+00:12:51.988490 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
 00:13:02.123943 state component/Event Server on Cluster2: Starting -> Waiting (started)
-00:13:13.509245 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
-00:13:19.563529 state component/Log Server on Cluster2: Waiting -> Running (reconnected)
-00:13:19.563529 work client/Logging [node/Cluster2]: not working -> working (all is there)
+00:13:25.624229 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
 00:13:41.683483 state component/Management Server on Cluster2: Starting -> Running (started)
 00:13:41.683483 work client/Log in [node/Cluster2]: not working -> working (all is there)
 00:13:41.683483 work client/Log in by external provider [node/Cluster2]: not working -> working (all is there)
 00:13:41.683483 work client/Configuration [node/Cluster2]: not working -> working (all is there)
-00:13:41.683483 work client/Reports [node/Cluster2]: not working -> not working (the service does not work)
+00:13:41.683483 work client/Reports [node/Cluster2]: not working -> working (all is there)
 00:13:41.683483 work client/API [node/Cluster2]: not working -> not working (the service does not work)
 00:13:46.841721 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:13:47.144984 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
-00:13:47.144984 work client/Reports [node/Cluster2]: not working -> working (all is there)
 00:13:50.618899 state component/API Gateway on Cluster2: Waiting -> Running (reconnected)
 00:13:50.618899 work client/API [node/Cluster2]: not working -> working (all is there)
 00:13:53.679798 state component/Data Collector on Cluster2: Waiting -> Running (reconnected)

@@ -158,53 +158,51 @@
 00:10:56.152071 state resource/Milestone XProtect Data Collector Server: OnlinePending -> Online (call-done)
 00:10:56.152071 work resource/Milestone XProtect Data Collector Server [node/Cluster2]: not working -> working (started)
 00:10:56.152071 state component/Data Collector on Cluster2: Stopped -> Starting (start)
+00:10:57.205339 state resource/SQL Server: OnlinePending -> Online (call-done)
+00:10:57.205339 work resource/SQL Server [node/Cluster2]: not working -> working (started)
+00:10:57.205339 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+00:10:57.205339 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
+00:10:57.205339 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
+00:10:57.205339 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:10:57.205339 wait database/Surveillance: (analysis) = 658292547
+00:10:57.205339 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:10:57.205339 wait database/Surveillance_IDP: (analysis) = 659518727
+00:10:57.205339 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:10:57.205339 wait database/SurveillanceLogServerV2: (analysis) = 658489098
+00:10:58.292547 wait database/Surveillance: 3557 -> - (redo) = 658363687
+00:10:58.363687 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:10:58.363687 wait database/Surveillance: (undo) = 664440298
+00:10:58.489098 wait database/SurveillanceLogServerV2: 13705 -> - (redo) = 658763198
+00:10:58.763198 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:10:58.763198 wait database/SurveillanceLogServerV2: (undo) = 665970719
+00:10:59.518727 wait database/Surveillance_IDP: 21375 -> - (redo) = 659946227
+00:10:59.946227 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:10:59.946227 wait database/Surveillance_IDP: (undo) = 667454430
 00:11:00.031808 state resource/Milestone XProtect Log Server: OnlinePending -> Online (call-done)
 00:11:00.031808 work resource/Milestone XProtect Log Server [node/Cluster2]: not working -> working (started)
 00:11:00.031808 state group/Milestone XProtect Management Server: Pending -> Online (resources)
 00:11:00.031808 event node/Cluster2 [group/Milestone XProtect Management Server]: Operational info -> - (the role is online) = 1201
 00:11:00.031808 state component/Log Server on Cluster2: Stopped -> Starting (start)
+00:11:00.494885 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
+00:11:00.494885 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
+00:11:00.494885 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
+00:11:00.494885 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
 00:11:01.791219 step action/fault1 [computer/REC2]: (the Server Configurator starts the services again) = 22068437
 00:11:04.501138 state component/Data Collector on Cluster2: Starting -> Waiting (started)
-00:11:09.222507 state component/Log Server on Cluster2: Starting -> Waiting (started)
-00:11:18.726094 state resource/SQL Server: OnlinePending -> Online (call-done)
-00:11:18.726094 work resource/SQL Server [node/Cluster2]: not working -> working (started)
-00:11:18.726094 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
-00:11:18.726094 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
-00:11:18.726094 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
-00:11:18.726094 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:11:18.726094 wait database/Surveillance: (analysis) = 679813302
-00:11:18.726094 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:11:18.726094 wait database/Surveillance_IDP: (analysis) = 681039482
-00:11:18.726094 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:11:18.726094 wait database/SurveillanceLogServerV2: (analysis) = 680009853
-00:11:19.813302 wait database/Surveillance: 3557 -> - (redo) = 679884442
-00:11:19.884442 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:11:19.884442 wait database/Surveillance: (undo) = 685961053
-00:11:20.009853 wait database/SurveillanceLogServerV2: 13705 -> - (redo) = 680283953
-00:11:20.283953 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:11:20.283953 wait database/SurveillanceLogServerV2: (undo) = 687491474
-00:11:21.039482 wait database/Surveillance_IDP: 21375 -> - (redo) = 681466982
-00:11:21.466982 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:11:21.466982 wait database/Surveillance_IDP: (undo) = 688975185
-00:11:22.015640 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
-00:11:22.015640 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
-00:11:22.015640 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
-00:11:22.015640 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
+00:11:09.222507 state component/Log Server on Cluster2: Starting -> Running (started)
+00:11:09.222507 work client/Logging [node/Cluster2]: not working -> working (all is there)
+00:11:16.144066 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
 00:11:23.859656 state component/Recording Server REC2 on REC2: Stopped -> Starting (start)
 00:11:26.029519 state component/Event Server on Cluster2: Starting -> Waiting (started)
-00:11:37.664821 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
-00:11:43.719105 state component/Log Server on Cluster2: Waiting -> Running (reconnected)
-00:11:43.719105 work client/Logging [node/Cluster2]: not working -> working (all is there)
 00:11:47.848497 state component/Recording Server REC2 on REC2: Starting -> Waiting (started)
 00:11:47.848497 work client/Recording, Recording Server REC2 [computer/REC2]: not working -> working (all is there)
+00:11:49.179805 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
 00:12:05.589059 state component/Management Server on Cluster2: Starting -> Running (started)
 00:12:05.589059 work client/Log in [node/Cluster2]: not working -> working (all is there)
 00:12:05.589059 work client/Log in by external provider [node/Cluster2]: not working -> working (all is there)
 00:12:05.589059 work client/Configuration [node/Cluster2]: not working -> working (all is there)
-00:12:05.589059 work client/Reports [node/Cluster2]: not working -> not working (the service does not work)
+00:12:05.589059 work client/Reports [node/Cluster2]: not working -> working (all is there)
 00:12:05.589059 work client/API [node/Cluster2]: not working -> not working (the service does not work)
-00:12:10.700560 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
-00:12:10.700560 work client/Reports [node/Cluster2]: not working -> working (all is there)
 00:12:10.747297 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
 00:12:14.524475 state component/API Gateway on Cluster2: Waiting -> Running (reconnected)
 00:12:14.524475 work client/API [node/Cluster2]: not working -> working (all is there)

@@ -112,94 +112,94 @@
 00:10:36.808856 state group/SQL Server: Pending -> PartialOnline (resources)
 00:10:36.808856 state resource/SQL Server: Offline -> OnlinePending (bring-online)
 00:10:36.808856 state group/SQL Server: PartialOnline -> Pending (resources)
-00:11:18.298282 state resource/SQL Server: OnlinePending -> Online (call-done)
-00:11:18.298282 work resource/SQL Server [node/N2]: not working -> working (started)
-00:11:18.298282 state group/SQL Server: Pending -> PartialOnline (resources)
-00:11:18.298282 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
-00:11:18.298282 state group/SQL Server: PartialOnline -> Pending (resources)
-00:11:18.298282 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:11:18.298282 wait database/Surveillance: (analysis) = 679385490
-00:11:18.298282 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:11:18.298282 wait database/Surveillance_IDP: (analysis) = 680611670
-00:11:18.298282 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:11:18.298282 wait database/SurveillanceLogServerV2: (analysis) = 679582041
-00:11:19.385490 wait database/Surveillance: 3557 -> - (redo) = 679456630
-00:11:19.456630 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:11:19.456630 wait database/Surveillance: (undo) = 685533241
-00:11:19.582041 wait database/SurveillanceLogServerV2: 13705 -> - (redo) = 679856141
-00:11:19.856141 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:11:19.856141 wait database/SurveillanceLogServerV2: (undo) = 687063662
-00:11:20.611670 wait database/Surveillance_IDP: 21375 -> - (redo) = 681039170
-00:11:21.039170 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:11:21.039170 wait database/Surveillance_IDP: (undo) = 688547373
-00:11:21.587828 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
-00:11:21.587828 work resource/SQL Server Agent [node/N2]: not working -> working (started)
-00:11:21.587828 state group/SQL Server: Pending -> Online (resources)
-00:11:21.587828 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
-00:11:21.587828 event node/N2 [group/Management Server]: Operational info -> - (bringing the role online) = 1200
-00:11:21.587828 event node/N2 [resource/VMS IP A]: System warning -> - (no interface of this node is on the address's network) = 1045
-00:11:21.587828 state resource/VMS IP B: Offline -> OnlinePending (bring-online)
-00:11:21.587828 state group/Management Server: Offline -> Pending (resources)
-00:11:22.679540 state resource/VMS IP B: OnlinePending -> Online (call-done)
-00:11:22.679540 work resource/VMS IP B [node/N2]: not working -> working (started)
-00:11:22.679540 state group/Management Server: Pending -> PartialOnline (resources)
-00:11:22.679540 state resource/VMS: Offline -> OnlinePending (bring-online)
-00:11:22.679540 state group/Management Server: PartialOnline -> Pending (resources)
-00:11:26.941351 state resource/VMS: OnlinePending -> Online (call-done)
-00:11:26.941351 work resource/VMS [node/N2]: not working -> working (started)
-00:11:26.941351 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
-00:11:26.941351 state group/Management Server: Pending -> PartialOnline (resources)
-00:11:26.941351 state resource/Milestone XProtect Management Server: Offline -> OnlinePending (bring-online)
-00:11:26.941351 state group/Management Server: PartialOnline -> Pending (resources)
-00:11:26.941351 state resource/Milestone XProtect Log Server: Offline -> OnlinePending (bring-online)
-00:11:26.941351 state resource/Milestone XProtect Data Collector: Offline -> OnlinePending (bring-online)
-00:11:38.431045 state resource/Milestone XProtect Management Server: OnlinePending -> Online (call-done)
-00:11:38.431045 work resource/Milestone XProtect Management Server [node/N2]: not working -> working (started)
-00:11:38.431045 state resource/Milestone XProtect Event Server: Offline -> OnlinePending (bring-online)
-00:11:38.431045 state component/Management Server on N2: Stopped -> Starting (start)
-00:11:46.394702 state resource/Milestone XProtect Event Server: OnlinePending -> Online (call-done)
-00:11:46.394702 work resource/Milestone XProtect Event Server [node/N2]: not working -> working (started)
-00:11:46.394702 state component/Event Server on N2: Stopped -> Starting (start)
-00:11:46.708867 state component/Identity Provider on N2: Waiting -> Running (reconnected)
-00:11:48.878082 state resource/Milestone XProtect Data Collector: OnlinePending -> Online (call-done)
-00:11:48.878082 work resource/Milestone XProtect Data Collector [node/N2]: not working -> working (started)
-00:11:48.878082 state component/Data Collector on N2: Stopped -> Starting (start)
-00:11:50.574965 state resource/Milestone XProtect Log Server: OnlinePending -> Online (call-done)
-00:11:50.574965 work resource/Milestone XProtect Log Server [node/N2]: not working -> working (started)
-00:11:50.574965 state group/Management Server: Pending -> Online (resources)
-00:11:50.574965 event node/N2 [group/Management Server]: Operational info -> - (the role is online) = 1201
-00:11:50.574965 state component/Log Server on N2: Stopped -> Starting (start)
-00:11:55.251601 state component/Log Server on N2: Starting -> Running (started)
-00:11:55.251601 work client/Logging [node/N2]: not working -> working (all is there)
-00:11:59.916630 state component/Data Collector on N2: Starting -> Waiting (started)
-00:12:08.023158 state component/Event Server on N2: Starting -> Waiting (started)
-00:12:36.785740 state component/Management Server on N2: Starting -> Running (started)
-00:12:36.785740 work client/API [node/N2]: not working -> not working (the service does not work)
-00:12:44.737136 state component/Data Collector on N2: Waiting -> Running (reconnected)
-00:12:44.737136 work client/System monitor [node/N2]: not working -> working (all is there)
-00:12:48.396261 state component/API Gateway on N2: Waiting -> Running (reconnected)
-00:12:48.396261 work client/API [node/N2]: not working -> working (all is there)
-00:13:14.686639 state component/Event Server on N2: Waiting -> Running (reconnected)
-00:13:14.686639 work client/Events and alarms [node/N2]: not working -> not working (its registered address does not lead to it)
-00:26:26.941351 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
-00:41:26.941351 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
-00:56:26.941351 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
-01:11:26.941351 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
-01:26:26.941351 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
-01:41:26.941351 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
-01:56:26.941351 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
-02:11:26.941351 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
-02:26:26.941351 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
-02:41:26.941351 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
-02:56:26.941351 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
-03:11:26.941351 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
-03:26:26.941351 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
-03:41:26.941351 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
-03:56:26.941351 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
+00:10:56.777527 state resource/SQL Server: OnlinePending -> Online (call-done)
+00:10:56.777527 work resource/SQL Server [node/N2]: not working -> working (started)
+00:10:56.777527 state group/SQL Server: Pending -> PartialOnline (resources)
+00:10:56.777527 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
+00:10:56.777527 state group/SQL Server: PartialOnline -> Pending (resources)
+00:10:56.777527 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:10:56.777527 wait database/Surveillance: (analysis) = 657864735
+00:10:56.777527 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:10:56.777527 wait database/Surveillance_IDP: (analysis) = 659090915
+00:10:56.777527 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:10:56.777527 wait database/SurveillanceLogServerV2: (analysis) = 658061286
+00:10:57.864735 wait database/Surveillance: 3557 -> - (redo) = 657935875
+00:10:57.935875 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:10:57.935875 wait database/Surveillance: (undo) = 664012486
+00:10:58.061286 wait database/SurveillanceLogServerV2: 13705 -> - (redo) = 658335386
+00:10:58.335386 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:10:58.335386 wait database/SurveillanceLogServerV2: (undo) = 665542907
+00:10:59.090915 wait database/Surveillance_IDP: 21375 -> - (redo) = 659518415
+00:10:59.518415 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:10:59.518415 wait database/Surveillance_IDP: (undo) = 667026618
+00:11:00.067073 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
+00:11:00.067073 work resource/SQL Server Agent [node/N2]: not working -> working (started)
+00:11:00.067073 state group/SQL Server: Pending -> Online (resources)
+00:11:00.067073 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
+00:11:00.067073 event node/N2 [group/Management Server]: Operational info -> - (bringing the role online) = 1200
+00:11:00.067073 event node/N2 [resource/VMS IP A]: System warning -> - (no interface of this node is on the address's network) = 1045
+00:11:00.067073 state resource/VMS IP B: Offline -> OnlinePending (bring-online)
+00:11:00.067073 state group/Management Server: Offline -> Pending (resources)
+00:11:01.158785 state resource/VMS IP B: OnlinePending -> Online (call-done)
+00:11:01.158785 work resource/VMS IP B [node/N2]: not working -> working (started)
+00:11:01.158785 state group/Management Server: Pending -> PartialOnline (resources)
+00:11:01.158785 state resource/VMS: Offline -> OnlinePending (bring-online)
+00:11:01.158785 state group/Management Server: PartialOnline -> Pending (resources)
+00:11:05.420596 state resource/VMS: OnlinePending -> Online (call-done)
+00:11:05.420596 work resource/VMS [node/N2]: not working -> working (started)
+00:11:05.420596 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
+00:11:05.420596 state group/Management Server: Pending -> PartialOnline (resources)
+00:11:05.420596 state resource/Milestone XProtect Management Server: Offline -> OnlinePending (bring-online)
+00:11:05.420596 state group/Management Server: PartialOnline -> Pending (resources)
+00:11:05.420596 state resource/Milestone XProtect Log Server: Offline -> OnlinePending (bring-online)
+00:11:05.420596 state resource/Milestone XProtect Data Collector: Offline -> OnlinePending (bring-online)
+00:11:16.910290 state resource/Milestone XProtect Management Server: OnlinePending -> Online (call-done)
+00:11:16.910290 work resource/Milestone XProtect Management Server [node/N2]: not working -> working (started)
+00:11:16.910290 state resource/Milestone XProtect Event Server: Offline -> OnlinePending (bring-online)
+00:11:16.910290 state component/Management Server on N2: Stopped -> Starting (start)
+00:11:24.873947 state resource/Milestone XProtect Event Server: OnlinePending -> Online (call-done)
+00:11:24.873947 work resource/Milestone XProtect Event Server [node/N2]: not working -> working (started)
+00:11:24.873947 state component/Event Server on N2: Stopped -> Starting (start)
+00:11:25.188112 state component/Identity Provider on N2: Waiting -> Running (reconnected)
+00:11:27.357327 state resource/Milestone XProtect Data Collector: OnlinePending -> Online (call-done)
+00:11:27.357327 work resource/Milestone XProtect Data Collector [node/N2]: not working -> working (started)
+00:11:27.357327 state component/Data Collector on N2: Stopped -> Starting (start)
+00:11:29.054210 state resource/Milestone XProtect Log Server: OnlinePending -> Online (call-done)
+00:11:29.054210 work resource/Milestone XProtect Log Server [node/N2]: not working -> working (started)
+00:11:29.054210 state group/Management Server: Pending -> Online (resources)
+00:11:29.054210 event node/N2 [group/Management Server]: Operational info -> - (the role is online) = 1201
+00:11:29.054210 state component/Log Server on N2: Stopped -> Starting (start)
+00:11:33.730846 state component/Log Server on N2: Starting -> Running (started)
+00:11:33.730846 work client/Logging [node/N2]: not working -> working (all is there)
+00:11:38.395875 state component/Data Collector on N2: Starting -> Waiting (started)
+00:11:46.502403 state component/Event Server on N2: Starting -> Waiting (started)
+00:12:15.264985 state component/Management Server on N2: Starting -> Running (started)
+00:12:15.264985 work client/API [node/N2]: not working -> not working (the service does not work)
+00:12:23.216381 state component/Data Collector on N2: Waiting -> Running (reconnected)
+00:12:23.216381 work client/System monitor [node/N2]: not working -> working (all is there)
+00:12:26.875506 state component/API Gateway on N2: Waiting -> Running (reconnected)
+00:12:26.875506 work client/API [node/N2]: not working -> working (all is there)
+00:12:53.165884 state component/Event Server on N2: Waiting -> Running (reconnected)
+00:12:53.165884 work client/Events and alarms [node/N2]: not working -> not working (its registered address does not lead to it)
+00:26:05.420596 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
+00:41:05.420596 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
+00:56:05.420596 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
+01:11:05.420596 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
+01:26:05.420596 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
+01:41:05.420596 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
+01:56:05.420596 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
+02:11:05.420596 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
+02:26:05.420596 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
+02:41:05.420596 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
+02:56:05.420596 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
+03:11:05.420596 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
+03:26:05.420596 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
+03:41:05.420596 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
+03:56:05.420596 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
 04:03:11.768310 state component/Smart Client OPS1 on OPS1: Waiting -> LoggedOut (TokenLifetime)
 04:03:11.768310 work client/Live and playback: working -> not working (the operator is not logged in)
 04:03:11.768310 work client/Events and alarms: not working -> not working (the operator is not logged in)
-04:11:26.941351 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
-04:26:26.941351 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
-04:41:26.941351 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
-04:56:26.941351 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
+04:11:05.420596 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
+04:26:05.420596 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
+04:41:05.420596 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196
+04:56:05.420596 event node/N2 [resource/VMS]: System error -> - (DNS registration of the network name failed) = 1196

@@ -80,60 +80,60 @@
 00:20:11.079316 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
 00:20:11.079316 state resource/SQL Server: Offline -> OnlinePending (bring-online)
 00:20:11.079316 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
-00:20:52.568742 state resource/SQL Server: OnlinePending -> Online (call-done)
-00:20:52.568742 work resource/SQL Server [node/Cluster2]: not working -> working (started)
-00:20:52.568742 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
-00:20:52.568742 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
-00:20:52.568742 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
-00:20:52.568742 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:20:52.568742 wait database/Surveillance: (analysis) = 1253655950
-00:20:52.568742 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:20:52.568742 wait database/Surveillance_IDP: (analysis) = 1254882130
-00:20:52.568742 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:20:52.568742 wait database/SurveillanceLogServerV2: (analysis) = 1253852501
-00:20:53.655950 wait database/Surveillance: 1057 -> - (redo) = 1253677090
-00:20:53.677090 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:20:53.677090 wait database/Surveillance: (undo) = 1259753701
-00:20:53.852501 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 1254076601
-00:20:54.076601 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:20:54.076601 wait database/SurveillanceLogServerV2: (undo) = 1261284122
-00:20:54.882130 wait database/Surveillance_IDP: 18875 -> - (redo) = 1255259630
-00:20:55.259630 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:20:55.259630 wait database/Surveillance_IDP: (undo) = 1262767833
-00:20:55.858288 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
-00:20:55.858288 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
-00:20:55.858288 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
-00:20:55.858288 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
-00:21:11.457469 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
-00:21:16.306388 state component/Management Server on Cluster1: Waiting -> Running (reconnected)
-00:21:16.306388 work client/Log in [node/Cluster1]: not working -> not working (the Identity Provider does not work)
-00:21:16.306388 work client/Log in by external provider [node/Cluster1]: not working -> not working (the Identity Provider does not work)
-00:21:16.306388 work client/Configuration [node/Cluster1]: not working -> not working (the Identity Provider does not work)
-00:21:16.306388 work client/Reports [node/Cluster1]: not working -> not working (the service does not work)
-00:21:16.306388 work client/API [node/Cluster1]: not working -> not working (the service does not work)
-00:21:17.795689 state component/Identity Provider on Cluster1: Waiting -> Running (reconnected)
-00:21:17.795689 work client/Log in [node/Cluster1]: not working -> working (all is there)
-00:21:17.795689 work client/Log in by external provider [node/Cluster1]: not working -> working (all is there)
-00:21:17.795689 work client/Configuration [node/Cluster1]: not working -> working (all is there)
-00:21:21.464626 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:21:22.510457 state component/Data Collector on Cluster1: Waiting -> Running (reconnected)
-00:21:22.510457 work client/System monitor [node/Cluster1]: not working -> working (all is there)
-00:21:23.069077 state component/Report Server on Cluster1: Waiting -> Running (reconnected)
-00:21:23.069077 work client/Reports [node/Cluster1]: not working -> working (all is there)
-00:21:25.241804 state component/API Gateway on Cluster2: Waiting -> Running (reconnected)
-00:21:29.171367 state component/API Gateway on Cluster1: Waiting -> Running (reconnected)
-00:21:29.171367 work client/API [node/Cluster1]: not working -> working (all is there)
-00:21:31.659140 state component/Log Server on Cluster1: Waiting -> Running (reconnected)
-00:21:31.659140 work client/Logging [node/Cluster1]: not working -> working (all is there)
-00:21:35.392723 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:21:36.822623 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
-00:21:40.962676 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
-00:21:44.493208 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
-00:21:49.852827 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
-00:21:52.901699 state component/Event Server on Cluster1: Waiting -> Running (reconnected)
-00:21:52.901699 work client/Events and alarms [node/Cluster1]: not working -> working (all is there)
-00:22:01.007221 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
-00:22:01.007221 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
+00:20:31.047987 state resource/SQL Server: OnlinePending -> Online (call-done)
+00:20:31.047987 work resource/SQL Server [node/Cluster2]: not working -> working (started)
+00:20:31.047987 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+00:20:31.047987 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
+00:20:31.047987 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
+00:20:31.047987 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:20:31.047987 wait database/Surveillance: (analysis) = 1232135195
+00:20:31.047987 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:20:31.047987 wait database/Surveillance_IDP: (analysis) = 1233361375
+00:20:31.047987 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:20:31.047987 wait database/SurveillanceLogServerV2: (analysis) = 1232331746
+00:20:32.135195 wait database/Surveillance: 1057 -> - (redo) = 1232156335
+00:20:32.156335 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:20:32.156335 wait database/Surveillance: (undo) = 1238232946
+00:20:32.331746 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 1232555846
+00:20:32.555846 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:20:32.555846 wait database/SurveillanceLogServerV2: (undo) = 1239763367
+00:20:33.361375 wait database/Surveillance_IDP: 18875 -> - (redo) = 1233738875
+00:20:33.738875 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:20:33.738875 wait database/Surveillance_IDP: (undo) = 1241247078
+00:20:34.337533 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
+00:20:34.337533 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
+00:20:34.337533 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
+00:20:34.337533 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
+00:20:49.936714 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
+00:20:54.785633 state component/Management Server on Cluster1: Waiting -> Running (reconnected)
+00:20:54.785633 work client/Log in [node/Cluster1]: not working -> not working (the Identity Provider does not work)
+00:20:54.785633 work client/Log in by external provider [node/Cluster1]: not working -> not working (the Identity Provider does not work)
+00:20:54.785633 work client/Configuration [node/Cluster1]: not working -> not working (the Identity Provider does not work)
+00:20:54.785633 work client/Reports [node/Cluster1]: not working -> not working (the service does not work)
+00:20:54.785633 work client/API [node/Cluster1]: not working -> not working (the service does not work)
+00:20:56.274934 state component/Identity Provider on Cluster1: Waiting -> Running (reconnected)
+00:20:56.274934 work client/Log in [node/Cluster1]: not working -> working (all is there)
+00:20:56.274934 work client/Log in by external provider [node/Cluster1]: not working -> working (all is there)
+00:20:56.274934 work client/Configuration [node/Cluster1]: not working -> working (all is there)
+00:20:59.943871 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:21:00.989702 state component/Data Collector on Cluster1: Waiting -> Running (reconnected)
+00:21:00.989702 work client/System monitor [node/Cluster1]: not working -> working (all is there)
+00:21:01.548322 state component/Report Server on Cluster1: Waiting -> Running (reconnected)
+00:21:01.548322 work client/Reports [node/Cluster1]: not working -> working (all is there)
+00:21:03.721049 state component/API Gateway on Cluster2: Waiting -> Running (reconnected)
+00:21:07.650612 state component/API Gateway on Cluster1: Waiting -> Running (reconnected)
+00:21:07.650612 work client/API [node/Cluster1]: not working -> working (all is there)
+00:21:10.138385 state component/Log Server on Cluster1: Waiting -> Running (reconnected)
+00:21:10.138385 work client/Logging [node/Cluster1]: not working -> working (all is there)
+00:21:13.871968 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:21:15.301868 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:21:19.441921 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
+00:21:22.972453 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
+00:21:28.332072 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
+00:21:31.380944 state component/Event Server on Cluster1: Waiting -> Running (reconnected)
+00:21:31.380944 work client/Events and alarms [node/Cluster1]: not working -> working (all is there)
+00:21:39.486466 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
+00:21:39.486466 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
 00:26:58.180474 step action/fault1 [node/Cluster2]: (the machine is restarted) = 0
 00:26:58.180474 state service/Cluster2: Running -> Stopping (stop)
 00:26:58.180474 state node/Cluster2: Up -> Paused (membership)
@@ -174,88 +174,88 @@
 00:27:03.356993 work client/Mobile and web: working -> not working (the service does not work)
 00:27:03.356993 state component/Smart Client OPS1 on OPS1: Running -> Waiting (need-lost)
 00:27:03.356993 state component/Management Client ADM1 on ADM1: Running -> Waiting (need-lost)
-00:27:22.049046 state resource/SQL Server: OfflinePending -> Offline (call-done)
-00:27:22.049046 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
-00:27:22.049046 state resource/SQL Network Name (SQL2016Cluster): Online -> OfflinePending (take-offline)
-00:27:22.049046 work resource/SQL Network Name (SQL2016Cluster) [node/Cluster2]: working -> not working (stopped)
-00:27:22.049046 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
-00:27:22.049046 state resource/Cluster Disk 2: Online -> OfflinePending (take-offline)
-00:27:22.049046 work resource/Cluster Disk 2 [node/Cluster2]: working -> not working (stopped)
-00:27:22.349046 state resource/SQL Network Name (SQL2016Cluster): OfflinePending -> Offline (call-done)
-00:27:22.349046 state resource/SQL IP Address 1: Online -> OfflinePending (take-offline)
-00:27:22.349046 work resource/SQL IP Address 1 [node/Cluster2]: working -> not working (stopped)
-00:27:22.549046 state resource/SQL IP Address 1: OfflinePending -> Offline (call-done)
-00:27:23.437927 state resource/Cluster Disk 2: OfflinePending -> Offline (call-done)
-00:27:23.437927 reserve disk/Data: node/Cluster2 -> - (release)
-00:27:23.437927 state group/SQL Server (SQLCLUSTER): Pending -> Offline (resources)
-00:27:23.437927 owner group/SQL Server (SQLCLUSTER): node/Cluster2 -> node/Cluster1 (Shutdown) = 1
-00:27:23.437927 event node/Cluster1 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role moves) = 1641
-00:27:23.437927 event node/Cluster1 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (bringing the role online) = 1200
-00:27:23.437927 state drain/Cluster2: In Progress -> Completed (drain)
-00:27:23.437927 state resource/SQL IP Address 1: Offline -> OnlinePending (bring-online)
-00:27:23.437927 state group/SQL Server (SQLCLUSTER): Offline -> Pending (resources)
-00:27:23.437927 state resource/Cluster Disk 2: Offline -> OnlinePending (bring-online)
-00:27:23.437927 state service/Cluster2: Stopping -> Stopped (left)
-00:27:23.437927 event node/Cluster2 [node/Cluster2]: Operational info -> - (the Cluster service was stopped in order) = 1063
-00:27:23.437927 state route/Cluster1 - Public | Cluster2 - Public: Up -> Idle (close)
-00:27:23.437927 state route/Cluster1 - Heartbeat | Cluster2 - Heartbeat: Up -> Idle (close)
-00:27:23.437927 view view/1: Cluster1, Cluster2 -> Cluster1 (leave) = 2
-00:27:23.437927 state drain/Cluster2: Completed -> Not Initiated (drain)
-00:27:23.437927 state node/Cluster2: Paused -> Down (membership)
-00:27:23.437927 state interface/Cluster2 - Public: Up -> Unavailable (interface)
-00:27:23.437927 state interface/Cluster2 - Heartbeat: Up -> Unavailable (interface)
-00:27:23.437927 state interface/Cluster2 - iSCSI: Up -> Unavailable (interface)
-00:27:23.437927 state host/Cluster2: Running -> ShuttingDown (go-down)
-00:27:23.437927 state component/IIS on Cluster2: Running -> Stopped (stop)
-00:27:23.437927 state component/Identity Provider on Cluster2: Waiting -> Stopped (stop)
-00:27:23.437927 state component/API Gateway on Cluster2: Waiting -> Stopped (stop)
-00:27:23.437927 state component/Service Channel on Cluster2: Running -> Stopped (stop)
-00:27:23.437927 state component/Report Server on Cluster2: Waiting -> Stopped (stop)
-00:27:24.467741 state resource/SQL IP Address 1: OnlinePending -> Online (call-done)
-00:27:24.467741 work resource/SQL IP Address 1 [node/Cluster1]: not working -> working (started)
-00:27:24.467741 state resource/SQL Network Name (SQL2016Cluster): Offline -> OnlinePending (bring-online)
-00:27:26.485033 state resource/SQL Network Name (SQL2016Cluster): OnlinePending -> Online (call-done)
-00:27:26.485033 work resource/SQL Network Name (SQL2016Cluster) [node/Cluster1]: not working -> working (started)
-00:27:27.427547 state resource/Cluster Disk 2: OnlinePending -> Failed (call-done)
-00:27:27.427547 detect resource/Cluster Disk 2 [node/Cluster1]: (call) = 1647427547
-00:27:27.427547 event node/Cluster1 [resource/Cluster Disk 2]: System error -> - (the disk was not found) = 1034
-00:27:27.427547 event node/Cluster1 [resource/Cluster Disk 2]: System error -> - (a resource of a role failed) = 1069
-00:27:27.427547 count resource/Cluster Disk 2: 1 -> allowed (RestartThreshold) = 1
-00:27:27.427547 wait resource/Cluster Disk 2: (RestartDelay) = 1647927547
-00:27:27.427547 state group/SQL Server (SQLCLUSTER): Pending -> Failed (resources)
-00:27:27.927547 state resource/Cluster Disk 2: Failed -> OnlinePending (restart)
-00:27:27.927547 state group/SQL Server (SQLCLUSTER): Failed -> Pending (resources)
-00:27:29.986078 state resource/Cluster Disk 2: OnlinePending -> Failed (call-done)
-00:27:29.986078 detect resource/Cluster Disk 2 [node/Cluster1]: (call) = 1649986078
-00:27:29.986078 event node/Cluster1 [resource/Cluster Disk 2]: System error -> - (the disk was not found) = 1034
-00:27:29.986078 event node/Cluster1 [resource/Cluster Disk 2]: System error -> - (a resource of a role failed) = 1069
-00:27:29.986078 count resource/Cluster Disk 2: 1 -> refused (RestartThreshold) = 1
-00:27:29.986078 state group/SQL Server (SQLCLUSTER): Pending -> Failed (resources)
-00:27:29.986078 count group/SQL Server (SQLCLUSTER): 1 -> refused (FailoverThreshold) = 1
-00:27:29.986078 event node/Cluster1 [group/SQL Server (SQLCLUSTER)]: System error -> - (the role used up its failover threshold and is left failed) = 1254
-00:27:29.986078 event node/Cluster1 [group/SQL Server (SQLCLUSTER)]: System error -> - (the role could not be brought completely online or offline) = 1205
-00:27:29.986078 wait resource/Cluster Disk 2: (RetryPeriodOnFailure) = 5249986078
-00:27:47.572805 state host/Cluster2: ShuttingDown -> Booting (went-down)
-00:29:08.524844 state host/Cluster2: Booting -> Running (booted)
-00:29:08.524844 state service/Cluster2: Stopped -> Starting (start)
-00:29:08.524844 state component/IIS on Cluster2: Stopped -> Starting (start)
-00:29:11.097755 state service/Cluster2: Starting -> Joining (loaded)
-00:29:11.097755 state node/Cluster2: Down -> Joining (membership)
-00:29:12.591194 state component/IIS on Cluster2: Starting -> Running (started)
-00:29:12.591194 state component/Identity Provider on Cluster2: Stopped -> Starting (start)
-00:29:12.591194 state component/API Gateway on Cluster2: Stopped -> Starting (start)
-00:29:12.591194 state component/Service Channel on Cluster2: Stopped -> Starting (start)
-00:29:12.591194 state component/Report Server on Cluster2: Stopped -> Starting (start)
-00:29:15.333821 state service/Cluster2: Joining -> Running (joined)
-00:29:15.333821 view view/1: Cluster1 -> Cluster1, Cluster2 (join) = 3
-00:29:15.333821 state route/Cluster1 - Public | Cluster2 - Public: Idle -> Up (open)
-00:29:15.333821 state route/Cluster1 - Heartbeat | Cluster2 - Heartbeat: Idle -> Up (open)
-00:29:15.333821 event node/Cluster2 [node/Cluster2]: Operational info -> - (this node joined the cluster) = 1062
-00:29:15.333821 state node/Cluster2: Joining -> Up (membership)
-00:29:15.333821 state interface/Cluster2 - Public: Unavailable -> Up (interface)
-00:29:15.333821 state interface/Cluster2 - Heartbeat: Unavailable -> Up (interface)
-00:29:15.333821 state interface/Cluster2 - iSCSI: Unavailable -> Up (interface)
-00:29:17.965457 state component/Identity Provider on Cluster2: Starting -> Waiting (started)
-00:29:18.266872 state component/Service Channel on Cluster2: Starting -> Running (started)
-00:29:19.503336 state component/API Gateway on Cluster2: Starting -> Waiting (started)
-00:29:25.984904 state component/Report Server on Cluster2: Starting -> Waiting (started)
+00:27:07.086318 state resource/SQL Server: OfflinePending -> Offline (call-done)
+00:27:07.086318 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+00:27:07.086318 state resource/SQL Network Name (SQL2016Cluster): Online -> OfflinePending (take-offline)
+00:27:07.086318 work resource/SQL Network Name (SQL2016Cluster) [node/Cluster2]: working -> not working (stopped)
+00:27:07.086318 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
+00:27:07.086318 state resource/Cluster Disk 2: Online -> OfflinePending (take-offline)
+00:27:07.086318 work resource/Cluster Disk 2 [node/Cluster2]: working -> not working (stopped)
+00:27:07.386318 state resource/SQL Network Name (SQL2016Cluster): OfflinePending -> Offline (call-done)
+00:27:07.386318 state resource/SQL IP Address 1: Online -> OfflinePending (take-offline)
+00:27:07.386318 work resource/SQL IP Address 1 [node/Cluster2]: working -> not working (stopped)
+00:27:07.586318 state resource/SQL IP Address 1: OfflinePending -> Offline (call-done)
+00:27:08.475199 state resource/Cluster Disk 2: OfflinePending -> Offline (call-done)
+00:27:08.475199 reserve disk/Data: node/Cluster2 -> - (release)
+00:27:08.475199 state group/SQL Server (SQLCLUSTER): Pending -> Offline (resources)
+00:27:08.475199 owner group/SQL Server (SQLCLUSTER): node/Cluster2 -> node/Cluster1 (Shutdown) = 1
+00:27:08.475199 event node/Cluster1 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role moves) = 1641
+00:27:08.475199 event node/Cluster1 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (bringing the role online) = 1200
+00:27:08.475199 state drain/Cluster2: In Progress -> Completed (drain)
+00:27:08.475199 state resource/SQL IP Address 1: Offline -> OnlinePending (bring-online)
+00:27:08.475199 state group/SQL Server (SQLCLUSTER): Offline -> Pending (resources)
+00:27:08.475199 state resource/Cluster Disk 2: Offline -> OnlinePending (bring-online)
+00:27:08.475199 state service/Cluster2: Stopping -> Stopped (left)
+00:27:08.475199 event node/Cluster2 [node/Cluster2]: Operational info -> - (the Cluster service was stopped in order) = 1063
+00:27:08.475199 state route/Cluster1 - Public | Cluster2 - Public: Up -> Idle (close)
+00:27:08.475199 state route/Cluster1 - Heartbeat | Cluster2 - Heartbeat: Up -> Idle (close)
+00:27:08.475199 view view/1: Cluster1, Cluster2 -> Cluster1 (leave) = 2
+00:27:08.475199 state drain/Cluster2: Completed -> Not Initiated (drain)
+00:27:08.475199 state node/Cluster2: Paused -> Down (membership)
+00:27:08.475199 state interface/Cluster2 - Public: Up -> Unavailable (interface)
+00:27:08.475199 state interface/Cluster2 - Heartbeat: Up -> Unavailable (interface)
+00:27:08.475199 state interface/Cluster2 - iSCSI: Up -> Unavailable (interface)
+00:27:08.475199 state host/Cluster2: Running -> ShuttingDown (go-down)
+00:27:08.475199 state component/IIS on Cluster2: Running -> Stopped (stop)
+00:27:08.475199 state component/Identity Provider on Cluster2: Waiting -> Stopped (stop)
+00:27:08.475199 state component/API Gateway on Cluster2: Waiting -> Stopped (stop)
+00:27:08.475199 state component/Service Channel on Cluster2: Running -> Stopped (stop)
+00:27:08.475199 state component/Report Server on Cluster2: Waiting -> Stopped (stop)
+00:27:09.505013 state resource/SQL IP Address 1: OnlinePending -> Online (call-done)
+00:27:09.505013 work resource/SQL IP Address 1 [node/Cluster1]: not working -> working (started)
+00:27:09.505013 state resource/SQL Network Name (SQL2016Cluster): Offline -> OnlinePending (bring-online)
+00:27:11.522305 state resource/SQL Network Name (SQL2016Cluster): OnlinePending -> Online (call-done)
+00:27:11.522305 work resource/SQL Network Name (SQL2016Cluster) [node/Cluster1]: not working -> working (started)
+00:27:12.464819 state resource/Cluster Disk 2: OnlinePending -> Failed (call-done)
+00:27:12.464819 detect resource/Cluster Disk 2 [node/Cluster1]: (call) = 1632464819
+00:27:12.464819 event node/Cluster1 [resource/Cluster Disk 2]: System error -> - (the disk was not found) = 1034
+00:27:12.464819 event node/Cluster1 [resource/Cluster Disk 2]: System error -> - (a resource of a role failed) = 1069
+00:27:12.464819 count resource/Cluster Disk 2: 1 -> allowed (RestartThreshold) = 1
+00:27:12.464819 wait resource/Cluster Disk 2: (RestartDelay) = 1632964819
+00:27:12.464819 state group/SQL Server (SQLCLUSTER): Pending -> Failed (resources)
+00:27:12.964819 state resource/Cluster Disk 2: Failed -> OnlinePending (restart)
+00:27:12.964819 state group/SQL Server (SQLCLUSTER): Failed -> Pending (resources)
+00:27:15.023350 state resource/Cluster Disk 2: OnlinePending -> Failed (call-done)
+00:27:15.023350 detect resource/Cluster Disk 2 [node/Cluster1]: (call) = 1635023350
+00:27:15.023350 event node/Cluster1 [resource/Cluster Disk 2]: System error -> - (the disk was not found) = 1034
+00:27:15.023350 event node/Cluster1 [resource/Cluster Disk 2]: System error -> - (a resource of a role failed) = 1069
+00:27:15.023350 count resource/Cluster Disk 2: 1 -> refused (RestartThreshold) = 1
+00:27:15.023350 state group/SQL Server (SQLCLUSTER): Pending -> Failed (resources)
+00:27:15.023350 count group/SQL Server (SQLCLUSTER): 1 -> refused (FailoverThreshold) = 1
+00:27:15.023350 event node/Cluster1 [group/SQL Server (SQLCLUSTER)]: System error -> - (the role used up its failover threshold and is left failed) = 1254
+00:27:15.023350 event node/Cluster1 [group/SQL Server (SQLCLUSTER)]: System error -> - (the role could not be brought completely online or offline) = 1205
+00:27:15.023350 wait resource/Cluster Disk 2: (RetryPeriodOnFailure) = 5235023350
+00:27:32.610077 state host/Cluster2: ShuttingDown -> Booting (went-down)
+00:28:53.562116 state host/Cluster2: Booting -> Running (booted)
+00:28:53.562116 state service/Cluster2: Stopped -> Starting (start)
+00:28:53.562116 state component/IIS on Cluster2: Stopped -> Starting (start)
+00:28:56.135027 state service/Cluster2: Starting -> Joining (loaded)
+00:28:56.135027 state node/Cluster2: Down -> Joining (membership)
+00:28:57.628466 state component/IIS on Cluster2: Starting -> Running (started)
+00:28:57.628466 state component/Identity Provider on Cluster2: Stopped -> Starting (start)
+00:28:57.628466 state component/API Gateway on Cluster2: Stopped -> Starting (start)
+00:28:57.628466 state component/Service Channel on Cluster2: Stopped -> Starting (start)
+00:28:57.628466 state component/Report Server on Cluster2: Stopped -> Starting (start)
+00:29:00.371093 state service/Cluster2: Joining -> Running (joined)
+00:29:00.371093 view view/1: Cluster1 -> Cluster1, Cluster2 (join) = 3
+00:29:00.371093 state route/Cluster1 - Public | Cluster2 - Public: Idle -> Up (open)
+00:29:00.371093 state route/Cluster1 - Heartbeat | Cluster2 - Heartbeat: Idle -> Up (open)
+00:29:00.371093 event node/Cluster2 [node/Cluster2]: Operational info -> - (this node joined the cluster) = 1062
+00:29:00.371093 state node/Cluster2: Joining -> Up (membership)
+00:29:00.371093 state interface/Cluster2 - Public: Unavailable -> Up (interface)
+00:29:00.371093 state interface/Cluster2 - Heartbeat: Unavailable -> Up (interface)
+00:29:00.371093 state interface/Cluster2 - iSCSI: Unavailable -> Up (interface)
+00:29:03.002729 state component/Identity Provider on Cluster2: Starting -> Waiting (started)
+00:29:03.304144 state component/Service Channel on Cluster2: Starting -> Running (started)
+00:29:04.540608 state component/API Gateway on Cluster2: Starting -> Waiting (started)
+00:29:11.022176 state component/Report Server on Cluster2: Starting -> Waiting (started)

@@ -134,62 +134,57 @@
 00:15:24.844090 state resource/Milestone XProtect Data Collector Server: OnlinePending -> Online (call-done)
 00:15:24.844090 work resource/Milestone XProtect Data Collector Server [node/Cluster1]: not working -> working (started)
 00:15:24.844090 state component/Data Collector on Cluster1: Stopped -> Starting (start)
+00:15:25.897358 state resource/SQL Server: OnlinePending -> Online (call-done)
+00:15:25.897358 work resource/SQL Server [node/Cluster1]: not working -> working (started)
+00:15:25.897358 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+00:15:25.897358 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
+00:15:25.897358 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
+00:15:25.897358 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:15:25.897358 wait database/Surveillance: (analysis) = 926984566
+00:15:25.897358 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:15:25.897358 wait database/Surveillance_IDP: (analysis) = 928210746
+00:15:25.897358 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:15:25.897358 wait database/SurveillanceLogServerV2: (analysis) = 927181117
+00:15:26.984566 wait database/Surveillance: 3557 -> - (redo) = 927055706
+00:15:27.055706 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:15:27.055706 wait database/Surveillance: (undo) = 933132317
+00:15:27.181117 wait database/SurveillanceLogServerV2: 13705 -> - (redo) = 927455217
+00:15:27.455217 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:15:27.455217 wait database/SurveillanceLogServerV2: (undo) = 934662738
+00:15:28.210746 wait database/Surveillance_IDP: 21375 -> - (redo) = 928638246
+00:15:28.638246 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:15:28.638246 wait database/Surveillance_IDP: (undo) = 936146449
 00:15:28.723827 state resource/Milestone XProtect Log Server: OnlinePending -> Online (call-done)
 00:15:28.723827 work resource/Milestone XProtect Log Server [node/Cluster1]: not working -> working (started)
 00:15:28.723827 state group/Milestone XProtect Management Server: Pending -> Online (resources)
 00:15:28.723827 state component/Log Server on Cluster1: Stopped -> Starting (start)
+00:15:29.186904 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
+00:15:29.186904 work resource/SQL Server Agent [node/Cluster1]: not working -> working (started)
+00:15:29.186904 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
 00:15:32.127139 state component/Data Collector on Cluster1: Starting -> Waiting (started)
-00:15:34.549054 state component/Log Server on Cluster1: Starting -> Waiting (started)
-00:15:47.418113 state resource/SQL Server: OnlinePending -> Online (call-done)
-00:15:47.418113 work resource/SQL Server [node/Cluster1]: not working -> working (started)
-00:15:47.418113 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
-00:15:47.418113 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
-00:15:47.418113 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
-00:15:47.418113 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:15:47.418113 wait database/Surveillance: (analysis) = 948505321
-00:15:47.418113 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:15:47.418113 wait database/Surveillance_IDP: (analysis) = 949731501
-00:15:47.418113 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:15:47.418113 wait database/SurveillanceLogServerV2: (analysis) = 948701872
+00:15:34.549054 state component/Log Server on Cluster1: Starting -> Running (started)
+00:15:34.549054 work client/Logging [node/Cluster1]: not working -> working (all is there)
+00:15:44.836085 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
 00:15:47.984436 state component/Event Server on Cluster1: Starting -> Waiting (started)
-00:15:48.505321 wait database/Surveillance: 3557 -> - (redo) = 948576461
-00:15:48.576461 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:15:48.576461 wait database/Surveillance: (undo) = 954653072
-00:15:48.701872 wait database/SurveillanceLogServerV2: 13705 -> - (redo) = 948975972
-00:15:48.975972 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:15:48.975972 wait database/SurveillanceLogServerV2: (undo) = 956183493
-00:15:49.731501 wait database/Surveillance_IDP: 21375 -> - (redo) = 950159001
-00:15:50.159001 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:15:50.159001 wait database/Surveillance_IDP: (undo) = 957667204
-00:15:50.707659 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
-00:15:50.707659 work resource/SQL Server Agent [node/Cluster1]: not working -> working (started)
-00:15:50.707659 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
+00:15:51.174305 state component/Identity Provider on Cluster1: Waiting -> Running (reconnected)
+00:15:56.447693 state component/Report Server on Cluster1: Waiting -> Running (reconnected)
 00:16:05.687153 state component/Management Server on Cluster1: Starting -> Running (started)
-00:16:05.687153 work client/Log in [node/Cluster1]: not working -> not working (the Identity Provider does not work)
-00:16:05.687153 work client/Log in by external provider [node/Cluster1]: not working -> not working (the Identity Provider does not work)
-00:16:05.687153 work client/Configuration [node/Cluster1]: not working -> not working (the Identity Provider does not work)
-00:16:05.687153 work client/Reports [node/Cluster1]: not working -> not working (the service does not work)
+00:16:05.687153 work client/Log in [node/Cluster1]: not working -> working (all is there)
+00:16:05.687153 work client/Log in by external provider [node/Cluster1]: not working -> working (all is there)
+00:16:05.687153 work client/Configuration [node/Cluster1]: not working -> working (all is there)
+00:16:05.687153 work client/Reports [node/Cluster1]: not working -> working (all is there)
 00:16:05.687153 work client/API [node/Cluster1]: not working -> not working (the service does not work)
-00:16:06.356840 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
 00:16:10.845391 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
 00:16:11.891222 state component/Data Collector on Cluster1: Waiting -> Running (reconnected)
 00:16:11.891222 work client/System monitor [node/Cluster1]: not working -> working (all is there)
-00:16:12.695060 state component/Identity Provider on Cluster1: Waiting -> Running (reconnected)
-00:16:12.695060 work client/Log in [node/Cluster1]: not working -> working (all is there)
-00:16:12.695060 work client/Log in by external provider [node/Cluster1]: not working -> working (all is there)
-00:16:12.695060 work client/Configuration [node/Cluster1]: not working -> working (all is there)
 00:16:14.622569 state component/API Gateway on Cluster2: Waiting -> Running (reconnected)
-00:16:17.968448 state component/Report Server on Cluster1: Waiting -> Running (reconnected)
-00:16:17.968448 work client/Reports [node/Cluster1]: not working -> working (all is there)
+00:16:17.871824 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
 00:16:18.552132 state component/API Gateway on Cluster1: Waiting -> Running (reconnected)
 00:16:18.552132 work client/API [node/Cluster1]: not working -> working (all is there)
 00:16:24.773488 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
 00:16:26.203388 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
-00:16:26.558511 state component/Log Server on Cluster1: Waiting -> Running (reconnected)
-00:16:26.558511 work client/Logging [node/Cluster1]: not working -> working (all is there)
 00:16:30.343441 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
 00:16:39.233592 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
-00:16:39.392579 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
 00:16:42.282464 state component/Event Server on Cluster1: Waiting -> Running (reconnected)
 00:16:42.282464 work client/Events and alarms [node/Cluster1]: not working -> working (all is there)
 00:16:50.387986 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)

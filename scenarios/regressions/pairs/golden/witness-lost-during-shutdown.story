@@ -86,6 +86,13 @@
 00:10:06.333289 state group/Cluster Group: Pending -> Failed (resources)
 00:10:06.833289 state resource/Cluster Disk 1: Failed -> OnlinePending (restart)
 00:10:06.833289 state group/Cluster Group: Failed -> Pending (resources)
+00:10:08.905844 state resource/SQL Server: OfflinePending -> Offline (call-done)
+00:10:08.905844 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+00:10:08.905844 state resource/SQL Network Name (SQL2016Cluster): Online -> OfflinePending (take-offline)
+00:10:08.905844 work resource/SQL Network Name (SQL2016Cluster) [node/Cluster1]: working -> not working (stopped)
+00:10:08.905844 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
+00:10:08.905844 state resource/Cluster Disk 2: Online -> OfflinePending (take-offline)
+00:10:08.905844 work resource/Cluster Disk 2 [node/Cluster1]: working -> not working (stopped)
 00:10:08.958742 state resource/Cluster Disk 1: OnlinePending -> Failed (call-done)
 00:10:08.958742 detect resource/Cluster Disk 1 [node/Cluster2]: (call) = 608958742
 00:10:08.958742 event node/Cluster2 [resource/Cluster Disk 1]: System error -> - (the disk was not found) = 1034
@@ -97,9 +104,13 @@
 00:10:08.958742 event node/Cluster2 [group/Cluster Group]: Operational info -> - (failover of the role) = 1153
 00:10:08.958742 state resource/Cluster Name: Online -> OfflinePending (take-offline)
 00:10:08.958742 work resource/Cluster Name [node/Cluster2]: working -> not working (stopped)
+00:10:09.205844 state resource/SQL Network Name (SQL2016Cluster): OfflinePending -> Offline (call-done)
+00:10:09.205844 state resource/SQL IP Address 1: Online -> OfflinePending (take-offline)
+00:10:09.205844 work resource/SQL IP Address 1 [node/Cluster1]: working -> not working (stopped)
 00:10:09.258742 state resource/Cluster Name: OfflinePending -> Offline (call-done)
 00:10:09.258742 state resource/Cluster IP Address: Online -> OfflinePending (take-offline)
 00:10:09.258742 work resource/Cluster IP Address [node/Cluster2]: working -> not working (stopped)
+00:10:09.405844 state resource/SQL IP Address 1: OfflinePending -> Offline (call-done)
 00:10:09.458742 state resource/Cluster IP Address: OfflinePending -> Offline (call-done)
 00:10:09.458742 owner group/Cluster Group: node/Cluster2 -> node/Cluster1 (Failover) = 1
 00:10:09.458742 event node/Cluster1 [group/Cluster Group]: Operational info -> - (the role moves) = 1641
@@ -109,10 +120,30 @@
 00:10:09.458742 state resource/Cluster IP Address: Offline -> OnlinePending (bring-online)
 00:10:09.458742 state group/Cluster Group: Offline -> Pending (resources)
 00:10:09.458742 state resource/Cluster Disk 1: Offline -> OnlinePending (bring-online)
+00:10:10.294725 state resource/Cluster Disk 2: OfflinePending -> Offline (call-done)
+00:10:10.294725 reserve disk/Data: node/Cluster1 -> - (release)
+00:10:10.294725 state group/SQL Server (SQLCLUSTER): Pending -> Offline (resources)
+00:10:10.294725 owner group/SQL Server (SQLCLUSTER): node/Cluster1 -> node/Cluster2 (Shutdown) = 0
+00:10:10.294725 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role moves) = 1641
+00:10:10.294725 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (bringing the role online) = 1200
+00:10:10.294725 state resource/SQL IP Address 1: Offline -> OnlinePending (bring-online)
+00:10:10.294725 state group/SQL Server (SQLCLUSTER): Offline -> Pending (resources)
+00:10:10.294725 state resource/Cluster Disk 2: Offline -> OnlinePending (bring-online)
+00:10:10.294725 reserve disk/Data: - -> node/Cluster2 (reserve)
 00:10:10.728910 state resource/Cluster IP Address: OnlinePending -> Online (call-done)
 00:10:10.728910 work resource/Cluster IP Address [node/Cluster1]: not working -> working (started)
 00:10:10.728910 state resource/Cluster Name: Offline -> OnlinePending (bring-online)
 00:10:11.529813 state resource/Milestone XProtect Data Collector Server: OfflinePending -> Offline (call-done)
+00:10:11.755269 state resource/SQL IP Address 1: OnlinePending -> Online (call-done)
+00:10:11.755269 work resource/SQL IP Address 1 [node/Cluster2]: not working -> working (started)
+00:10:11.755269 state resource/SQL Network Name (SQL2016Cluster): Offline -> OnlinePending (bring-online)
+00:10:13.325060 state resource/Cluster Disk 2: OnlinePending -> Online (call-done)
+00:10:13.325060 work resource/Cluster Disk 2 [node/Cluster2]: not working -> working (started)
+00:10:14.052906 state resource/SQL Network Name (SQL2016Cluster): OnlinePending -> Online (call-done)
+00:10:14.052906 work resource/SQL Network Name (SQL2016Cluster) [node/Cluster2]: not working -> working (started)
+00:10:14.052906 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+00:10:14.052906 state resource/SQL Server: Offline -> OnlinePending (bring-online)
+00:10:14.052906 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
 00:10:14.106315 state resource/Cluster Disk 1: OnlinePending -> Failed (call-done)
 00:10:14.106315 detect resource/Cluster Disk 1 [node/Cluster1]: (call) = 614106315
 00:10:14.106315 event node/Cluster1 [resource/Cluster Disk 1]: System error -> - (the disk was not found) = 1034
@@ -153,102 +184,68 @@
 00:10:16.715644 event node/Cluster2 [group/Milestone XProtect Management Server]: Operational info -> - (bringing the role online) = 1200
 00:10:16.715644 state resource/Milestone IP Address: Offline -> OnlinePending (bring-online)
 00:10:16.715644 state group/Milestone XProtect Management Server: Offline -> Pending (resources)
-00:10:17.763741 state resource/Milestone IP Address: OnlinePending -> Online (call-done)
-00:10:17.763741 work resource/Milestone IP Address [node/Cluster2]: not working -> working (started)
-00:10:17.763741 state group/Milestone XProtect Management Server: Pending -> PartialOnline (resources)
-00:10:17.763741 state resource/MILESTONE: Offline -> OnlinePending (bring-online)
-00:10:17.763741 state group/Milestone XProtect Management Server: PartialOnline -> Pending (resources)
-00:10:19.635351 state resource/MILESTONE: OnlinePending -> Online (call-done)
-00:10:19.635351 work resource/MILESTONE [node/Cluster2]: not working -> working (started)
-00:10:19.635351 state group/Milestone XProtect Management Server: Pending -> PartialOnline (resources)
-00:10:19.635351 state resource/Milestone XProtect Management Server: Offline -> OnlinePending (bring-online)
-00:10:19.635351 state group/Milestone XProtect Management Server: PartialOnline -> Pending (resources)
-00:10:19.635351 state resource/Milestone XProtect Log Server: Offline -> OnlinePending (bring-online)
-00:10:19.635351 state resource/Milestone XProtect Data Collector Server: Offline -> OnlinePending (bring-online)
-00:10:23.868572 state resource/SQL Server: OfflinePending -> Offline (call-done)
-00:10:23.868572 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
-00:10:23.868572 state resource/SQL Network Name (SQL2016Cluster): Online -> OfflinePending (take-offline)
-00:10:23.868572 work resource/SQL Network Name (SQL2016Cluster) [node/Cluster1]: working -> not working (stopped)
-00:10:23.868572 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
-00:10:23.868572 state resource/Cluster Disk 2: Online -> OfflinePending (take-offline)
-00:10:23.868572 work resource/Cluster Disk 2 [node/Cluster1]: working -> not working (stopped)
-00:10:24.168572 state resource/SQL Network Name (SQL2016Cluster): OfflinePending -> Offline (call-done)
-00:10:24.168572 state resource/SQL IP Address 1: Online -> OfflinePending (take-offline)
-00:10:24.168572 work resource/SQL IP Address 1 [node/Cluster1]: working -> not working (stopped)
-00:10:24.368572 state resource/SQL IP Address 1: OfflinePending -> Offline (call-done)
-00:10:25.257453 state resource/Cluster Disk 2: OfflinePending -> Offline (call-done)
-00:10:25.257453 reserve disk/Data: node/Cluster1 -> - (release)
-00:10:25.257453 state group/SQL Server (SQLCLUSTER): Pending -> Offline (resources)
-00:10:25.257453 owner group/SQL Server (SQLCLUSTER): node/Cluster1 -> node/Cluster2 (Shutdown) = 0
-00:10:25.257453 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role moves) = 1641
-00:10:25.257453 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (bringing the role online) = 1200
-00:10:25.257453 state resource/SQL IP Address 1: Offline -> OnlinePending (bring-online)
-00:10:25.257453 state group/SQL Server (SQLCLUSTER): Offline -> Pending (resources)
-00:10:25.257453 state resource/Cluster Disk 2: Offline -> OnlinePending (bring-online)
-00:10:25.257453 reserve disk/Data: - -> node/Cluster2 (reserve)
-00:10:25.257453 state resource/Cluster Name: Online -> OfflinePending (take-offline)
-00:10:25.257453 work resource/Cluster Name [node/Cluster1]: working -> not working (stopped)
-00:10:25.557453 state resource/Cluster Name: OfflinePending -> Offline (call-done)
-00:10:25.557453 state resource/Cluster IP Address: Online -> OfflinePending (take-offline)
-00:10:25.557453 work resource/Cluster IP Address [node/Cluster1]: working -> not working (stopped)
-00:10:25.757453 state resource/Cluster IP Address: OfflinePending -> Offline (call-done)
-00:10:25.757453 owner group/Cluster Group: node/Cluster1 -> node/Cluster2 (Shutdown) = 1
-00:10:25.757453 event node/Cluster2 [group/Cluster Group]: Operational info -> - (the role moves) = 1641
-00:10:25.757453 event node/Cluster2 [group/Cluster Group]: Operational info -> - (bringing the role online) = 1200
-00:10:25.757453 state drain/Cluster1: In Progress -> Completed (drain)
-00:10:25.757453 state resource/Cluster Disk 1: Failed -> Offline (moved-away)
-00:10:25.757453 state group/Cluster Group: Failed -> Offline (resources)
-00:10:25.757453 state resource/Cluster IP Address: Offline -> OnlinePending (bring-online)
-00:10:25.757453 state group/Cluster Group: Offline -> Pending (resources)
-00:10:25.757453 state resource/Cluster Disk 1: Offline -> OnlinePending (bring-online)
-00:10:25.757453 state service/Cluster1: Stopping -> Stopped (left)
-00:10:25.757453 event node/Cluster1 [node/Cluster1]: Operational info -> - (the Cluster service was stopped in order) = 1063
-00:10:25.757453 state route/Cluster1 - Public | Cluster2 - Public: Up -> Idle (close)
-00:10:25.757453 state route/Cluster1 - Heartbeat | Cluster2 - Heartbeat: Up -> Idle (close)
-00:10:25.757453 view view/2: Cluster1, Cluster2 -> Cluster2 (leave) = 2
-00:10:25.757453 quorum view/2 [Cluster2]: quorum -> lost (of 3, 2 needed) = 1
-00:10:25.757453 event node/Cluster2 [cluster/XProtectCluster]: System critical -> - (quorum was lost: the Cluster service shuts down) = 1177
-00:10:25.757453 event node/Cluster2 [service/Cluster2]: System error -> - (the Cluster service ended with a service-specific error) = 7024
-00:10:25.757453 work resource/Milestone IP Address [node/Cluster2]: working -> not working (terminated)
-00:10:25.757453 work resource/MILESTONE [node/Cluster2]: working -> not working (terminated)
-00:10:25.757453 state drain/Cluster1: Completed -> Not Initiated (drain)
-00:10:25.757453 state node/Cluster1: Paused -> Down (membership)
-00:10:25.757453 state node/Cluster2: Up -> Down (membership)
-00:10:25.757453 state cluster/XProtectCluster: Up -> Down (quorum)
-00:10:25.757453 state interface/Cluster1 - Public: Up -> Unavailable (interface)
-00:10:25.757453 state interface/Cluster2 - Public: Up -> Unavailable (interface)
-00:10:25.757453 state network/Public: Up -> Unavailable (network)
-00:10:25.757453 state interface/Cluster1 - Heartbeat: Up -> Unavailable (interface)
-00:10:25.757453 state interface/Cluster2 - Heartbeat: Up -> Unavailable (interface)
-00:10:25.757453 state network/Heartbeat: Up -> Unavailable (network)
-00:10:25.757453 state interface/Cluster1 - iSCSI: Up -> Unavailable (interface)
-00:10:25.757453 state interface/Cluster2 - iSCSI: Up -> Unavailable (interface)
-00:10:25.757453 state network/iSCSI: Up -> Unavailable (network)
-00:10:25.757453 state service/Cluster2: Running -> RestartWait (terminate)
-00:10:25.757453 event node/Cluster2 [service/Cluster2]: System error -> - (the Cluster service ended unexpectedly and will be restarted) = 7031
-00:10:25.757453 wait service/Cluster2: (ServiceRestartDelay) = 685757453
-00:10:25.757453 state resource/Cluster IP Address: OnlinePending -> Offline (owner-lost)
-00:10:25.757453 state resource/Cluster Disk 1: OnlinePending -> Offline (owner-lost)
-00:10:25.757453 state group/Cluster Group: Pending -> Offline (resources)
-00:10:25.757453 owner group/Cluster Group: node/Cluster2 -> - (NodeDown) = 1
-00:10:25.757453 state resource/SQL IP Address 1: OnlinePending -> Offline (owner-lost)
-00:10:25.757453 state resource/Cluster Disk 2: OnlinePending -> Offline (owner-lost)
-00:10:25.757453 state group/SQL Server (SQLCLUSTER): Pending -> Offline (resources)
-00:10:25.757453 owner group/SQL Server (SQLCLUSTER): node/Cluster2 -> - (NodeDown) = 0
-00:10:25.757453 state resource/Milestone IP Address: Online -> Offline (owner-lost)
-00:10:25.757453 state resource/MILESTONE: Online -> Offline (owner-lost)
-00:10:25.757453 state resource/Milestone XProtect Management Server: OnlinePending -> Offline (owner-lost)
-00:10:25.757453 state resource/Milestone XProtect Log Server: OnlinePending -> Offline (owner-lost)
-00:10:25.757453 state resource/Milestone XProtect Data Collector Server: OnlinePending -> Offline (owner-lost)
-00:10:25.757453 state group/Milestone XProtect Management Server: Pending -> Offline (resources)
-00:10:25.757453 owner group/Milestone XProtect Management Server: node/Cluster2 -> - (NodeDown) = 0
-00:10:25.757453 state host/Cluster1: Running -> ShuttingDown (go-down)
-00:10:25.757453 state component/IIS on Cluster1: Running -> Stopped (stop)
-00:10:25.757453 state component/Identity Provider on Cluster1: Waiting -> Stopped (stop)
-00:10:25.757453 state component/API Gateway on Cluster1: Waiting -> Stopped (stop)
-00:10:25.757453 state component/Service Channel on Cluster1: Running -> Stopped (stop)
-00:10:25.757453 state component/Report Server on Cluster1: Waiting -> Stopped (stop)
-00:10:52.523853 state host/Cluster1: ShuttingDown -> Off (went-down)
-00:11:25.757453 state service/Cluster2: RestartWait -> Starting (start)
-00:11:28.330364 state service/Cluster2: Starting -> Forming (loaded)
-00:11:28.330364 event node/Cluster2 [resource/Cluster Disk 1]: System error -> - (the witness cannot be reached: no cluster was formed) = 1573
+00:10:16.715644 state resource/Cluster Name: Online -> OfflinePending (take-offline)
+00:10:16.715644 work resource/Cluster Name [node/Cluster1]: working -> not working (stopped)
+00:10:17.015644 state resource/Cluster Name: OfflinePending -> Offline (call-done)
+00:10:17.015644 state resource/Cluster IP Address: Online -> OfflinePending (take-offline)
+00:10:17.015644 work resource/Cluster IP Address [node/Cluster1]: working -> not working (stopped)
+00:10:17.215644 state resource/Cluster IP Address: OfflinePending -> Offline (call-done)
+00:10:17.215644 owner group/Cluster Group: node/Cluster1 -> node/Cluster2 (Shutdown) = 1
+00:10:17.215644 event node/Cluster2 [group/Cluster Group]: Operational info -> - (the role moves) = 1641
+00:10:17.215644 event node/Cluster2 [group/Cluster Group]: Operational info -> - (bringing the role online) = 1200
+00:10:17.215644 state drain/Cluster1: In Progress -> Completed (drain)
+00:10:17.215644 state resource/Cluster Disk 1: Failed -> Offline (moved-away)
+00:10:17.215644 state group/Cluster Group: Failed -> Offline (resources)
+00:10:17.215644 state resource/Cluster IP Address: Offline -> OnlinePending (bring-online)
+00:10:17.215644 state group/Cluster Group: Offline -> Pending (resources)
+00:10:17.215644 state resource/Cluster Disk 1: Offline -> OnlinePending (bring-online)
+00:10:17.215644 state service/Cluster1: Stopping -> Stopped (left)
+00:10:17.215644 event node/Cluster1 [node/Cluster1]: Operational info -> - (the Cluster service was stopped in order) = 1063
+00:10:17.215644 state route/Cluster1 - Public | Cluster2 - Public: Up -> Idle (close)
+00:10:17.215644 state route/Cluster1 - Heartbeat | Cluster2 - Heartbeat: Up -> Idle (close)
+00:10:17.215644 view view/2: Cluster1, Cluster2 -> Cluster2 (leave) = 2
+00:10:17.215644 quorum view/2 [Cluster2]: quorum -> lost (of 3, 2 needed) = 1
+00:10:17.215644 event node/Cluster2 [cluster/XProtectCluster]: System critical -> - (quorum was lost: the Cluster service shuts down) = 1177
+00:10:17.215644 event node/Cluster2 [service/Cluster2]: System error -> - (the Cluster service ended with a service-specific error) = 7024
+00:10:17.215644 work resource/SQL IP Address 1 [node/Cluster2]: working -> not working (terminated)
+00:10:17.215644 work resource/SQL Network Name (SQL2016Cluster) [node/Cluster2]: working -> not working (terminated)
+00:10:17.215644 work resource/Cluster Disk 2 [node/Cluster2]: working -> not working (terminated)
+00:10:17.215644 state drain/Cluster1: Completed -> Not Initiated (drain)
+00:10:17.215644 state node/Cluster1: Paused -> Down (membership)
+00:10:17.215644 state node/Cluster2: Up -> Down (membership)
+00:10:17.215644 state cluster/XProtectCluster: Up -> Down (quorum)
+00:10:17.215644 state interface/Cluster1 - Public: Up -> Unavailable (interface)
+00:10:17.215644 state interface/Cluster2 - Public: Up -> Unavailable (interface)
+00:10:17.215644 state network/Public: Up -> Unavailable (network)
+00:10:17.215644 state interface/Cluster1 - Heartbeat: Up -> Unavailable (interface)
+00:10:17.215644 state interface/Cluster2 - Heartbeat: Up -> Unavailable (interface)
+00:10:17.215644 state network/Heartbeat: Up -> Unavailable (network)
+00:10:17.215644 state interface/Cluster1 - iSCSI: Up -> Unavailable (interface)
+00:10:17.215644 state interface/Cluster2 - iSCSI: Up -> Unavailable (interface)
+00:10:17.215644 state network/iSCSI: Up -> Unavailable (network)
+00:10:17.215644 state service/Cluster2: Running -> RestartWait (terminate)
+00:10:17.215644 event node/Cluster2 [service/Cluster2]: System error -> - (the Cluster service ended unexpectedly and will be restarted) = 7031
+00:10:17.215644 wait service/Cluster2: (ServiceRestartDelay) = 677215644
+00:10:17.215644 state resource/Cluster IP Address: OnlinePending -> Offline (owner-lost)
+00:10:17.215644 state resource/Cluster Disk 1: OnlinePending -> Offline (owner-lost)
+00:10:17.215644 state group/Cluster Group: Pending -> Offline (resources)
+00:10:17.215644 owner group/Cluster Group: node/Cluster2 -> - (NodeDown) = 1
+00:10:17.215644 state resource/SQL IP Address 1: Online -> Offline (owner-lost)
+00:10:17.215644 state resource/SQL Network Name (SQL2016Cluster): Online -> Offline (owner-lost)
+00:10:17.215644 state resource/Cluster Disk 2: Online -> Offline (owner-lost)
+00:10:17.215644 state resource/SQL Server: OnlinePending -> Offline (owner-lost)
+00:10:17.215644 state group/SQL Server (SQLCLUSTER): Pending -> Offline (resources)
+00:10:17.215644 owner group/SQL Server (SQLCLUSTER): node/Cluster2 -> - (NodeDown) = 0
+00:10:17.215644 state resource/Milestone IP Address: OnlinePending -> Offline (owner-lost)
+00:10:17.215644 state group/Milestone XProtect Management Server: Pending -> Offline (resources)
+00:10:17.215644 owner group/Milestone XProtect Management Server: node/Cluster2 -> - (NodeDown) = 0
+00:10:17.215644 state host/Cluster1: Running -> ShuttingDown (go-down)
+00:10:17.215644 state component/IIS on Cluster1: Running -> Stopped (stop)
+00:10:17.215644 state component/Identity Provider on Cluster1: Waiting -> Stopped (stop)
+00:10:17.215644 state component/API Gateway on Cluster1: Waiting -> Stopped (stop)
+00:10:17.215644 state component/Service Channel on Cluster1: Running -> Stopped (stop)
+00:10:17.215644 state component/Report Server on Cluster1: Waiting -> Stopped (stop)
+00:10:43.982044 state host/Cluster1: ShuttingDown -> Off (went-down)
+00:11:17.215644 state service/Cluster2: RestartWait -> Starting (start)
+00:11:19.788555 state service/Cluster2: Starting -> Forming (loaded)
+00:11:19.788555 event node/Cluster2 [resource/Cluster Disk 1]: System error -> - (the witness cannot be reached: no cluster was formed) = 1573

@@ -21,30 +21,30 @@
 00:00:01.281223 work resource/R3 [node/N1]: working -> not working (stopped)
 00:00:01.281223 state group/G1: PartialOnline -> Pending (resources)
 00:00:01.281223 state database/Db1: RECOVERY_PENDING -> OFFLINE (instance-ended)
-00:00:15.261763 state resource/R3: OfflinePending -> Offline (call-done)
-00:00:15.261763 state group/G1: Pending -> PartialOnline (resources)
-00:00:15.261763 state resource/R2: Online -> OfflinePending (take-offline)
-00:00:15.261763 work resource/R2 [node/N1]: working -> not working (stopped)
-00:00:15.261763 state group/G1: PartialOnline -> Pending (resources)
-00:00:15.561763 state resource/R2: OfflinePending -> Offline (call-done)
-00:00:15.561763 state group/G1: Pending -> PartialOnline (resources)
-00:00:15.561763 state resource/R1: Online -> OfflinePending (take-offline)
-00:00:15.561763 work resource/R1 [node/N1]: working -> not working (stopped)
-00:00:15.561763 state group/G1: PartialOnline -> Pending (resources)
-00:00:15.761763 state resource/R1: OfflinePending -> Offline (call-done)
-00:00:15.761763 state group/G1: Pending -> Offline (resources)
-00:00:15.761763 event node/N1 [group/G1]: Operational info -> - (the role is offline) = 1204
-00:00:15.761763 state drain/N1: In Progress -> Completed (drain)
-00:00:15.761763 state service/N1: Stopping -> Stopped (left)
-00:00:15.761763 reserve disk/D1: node/N1 -> - (release)
-00:00:15.761763 event node/N1 [node/N1]: Operational info -> - (the Cluster service was stopped in order) = 1063
-00:00:15.761763 quorum view/1 [N1]: quorum -> none (nobody is left) = 0
-00:00:15.761763 state drain/N1: Completed -> Not Initiated (drain)
-00:00:15.761763 state node/N1: Paused -> Down (membership)
-00:00:15.761763 state cluster/RANDOM: Up -> Down (quorum)
-00:00:15.761763 state interface/N1 - Net1: Up -> Unavailable (interface)
-00:00:15.761763 state network/Net1: Up -> Unavailable (network)
-00:00:15.761763 owner group/G1: node/N1 -> - (NodeDown) = 0
-00:00:15.761763 owner group/Cluster Group: node/N1 -> - (NodeDown) = 0
-00:00:15.761763 state host/N1: Running -> ShuttingDown (go-down)
-00:00:47.316614 state host/N1: ShuttingDown -> Off (went-down)
+00:00:04.181004 state resource/R3: OfflinePending -> Offline (call-done)
+00:00:04.181004 state group/G1: Pending -> PartialOnline (resources)
+00:00:04.181004 state resource/R2: Online -> OfflinePending (take-offline)
+00:00:04.181004 work resource/R2 [node/N1]: working -> not working (stopped)
+00:00:04.181004 state group/G1: PartialOnline -> Pending (resources)
+00:00:04.481004 state resource/R2: OfflinePending -> Offline (call-done)
+00:00:04.481004 state group/G1: Pending -> PartialOnline (resources)
+00:00:04.481004 state resource/R1: Online -> OfflinePending (take-offline)
+00:00:04.481004 work resource/R1 [node/N1]: working -> not working (stopped)
+00:00:04.481004 state group/G1: PartialOnline -> Pending (resources)
+00:00:04.681004 state resource/R1: OfflinePending -> Offline (call-done)
+00:00:04.681004 state group/G1: Pending -> Offline (resources)
+00:00:04.681004 event node/N1 [group/G1]: Operational info -> - (the role is offline) = 1204
+00:00:04.681004 state drain/N1: In Progress -> Completed (drain)
+00:00:04.681004 state service/N1: Stopping -> Stopped (left)
+00:00:04.681004 reserve disk/D1: node/N1 -> - (release)
+00:00:04.681004 event node/N1 [node/N1]: Operational info -> - (the Cluster service was stopped in order) = 1063
+00:00:04.681004 quorum view/1 [N1]: quorum -> none (nobody is left) = 0
+00:00:04.681004 state drain/N1: Completed -> Not Initiated (drain)
+00:00:04.681004 state node/N1: Paused -> Down (membership)
+00:00:04.681004 state cluster/RANDOM: Up -> Down (quorum)
+00:00:04.681004 state interface/N1 - Net1: Up -> Unavailable (interface)
+00:00:04.681004 state network/Net1: Up -> Unavailable (network)
+00:00:04.681004 owner group/G1: node/N1 -> - (NodeDown) = 0
+00:00:04.681004 owner group/Cluster Group: node/N1 -> - (NodeDown) = 0
+00:00:04.681004 state host/N1: Running -> ShuttingDown (go-down)
+00:00:36.235855 state host/N1: ShuttingDown -> Off (went-down)

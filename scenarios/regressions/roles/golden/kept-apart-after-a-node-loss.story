@@ -128,29 +128,29 @@
 00:10:32.480965 work resource/Cluster Disk 1 [node/Cluster2]: not working -> working (started)
 00:10:32.480965 state group/Cluster Group: Pending -> Online (resources)
 00:10:32.480965 event node/Cluster2 [group/Cluster Group]: Operational info -> - (the role is online) = 1201
-00:11:13.726094 state resource/SQL Server: OnlinePending -> Online (call-done)
-00:11:13.726094 work resource/SQL Server [node/Cluster2]: not working -> working (started)
-00:11:13.726094 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
-00:11:13.726094 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
-00:11:13.726094 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
-00:11:13.726094 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:11:13.726094 wait database/Surveillance: (analysis) = 674813302
-00:11:13.726094 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:11:13.726094 wait database/Surveillance_IDP: (analysis) = 676039482
-00:11:13.726094 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:11:13.726094 wait database/SurveillanceLogServerV2: (analysis) = 675009853
-00:11:14.813302 wait database/Surveillance: 1057 -> - (redo) = 674834442
-00:11:14.834442 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:11:14.834442 wait database/Surveillance: (undo) = 680911053
-00:11:15.009853 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 675233953
-00:11:15.233953 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:11:15.233953 wait database/SurveillanceLogServerV2: (undo) = 682441474
-00:11:16.039482 wait database/Surveillance_IDP: 18875 -> - (redo) = 676416982
-00:11:16.416982 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:11:16.416982 wait database/Surveillance_IDP: (undo) = 683925185
-00:11:17.015640 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
-00:11:17.015640 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
-00:11:17.015640 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
-00:11:17.015640 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
-00:11:32.614821 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
-00:12:05.650560 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
+00:10:52.205339 state resource/SQL Server: OnlinePending -> Online (call-done)
+00:10:52.205339 work resource/SQL Server [node/Cluster2]: not working -> working (started)
+00:10:52.205339 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+00:10:52.205339 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
+00:10:52.205339 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
+00:10:52.205339 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:10:52.205339 wait database/Surveillance: (analysis) = 653292547
+00:10:52.205339 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:10:52.205339 wait database/Surveillance_IDP: (analysis) = 654518727
+00:10:52.205339 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:10:52.205339 wait database/SurveillanceLogServerV2: (analysis) = 653489098
+00:10:53.292547 wait database/Surveillance: 1057 -> - (redo) = 653313687
+00:10:53.313687 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:10:53.313687 wait database/Surveillance: (undo) = 659390298
+00:10:53.489098 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 653713198
+00:10:53.713198 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:10:53.713198 wait database/SurveillanceLogServerV2: (undo) = 660920719
+00:10:54.518727 wait database/Surveillance_IDP: 18875 -> - (redo) = 654896227
+00:10:54.896227 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:10:54.896227 wait database/Surveillance_IDP: (undo) = 662404430
+00:10:55.494885 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
+00:10:55.494885 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
+00:10:55.494885 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
+00:10:55.494885 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
+00:11:11.094066 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
+00:11:44.129805 state component/Report Server on Cluster2: Waiting -> Running (reconnected)

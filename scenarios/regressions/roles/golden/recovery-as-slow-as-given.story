@@ -153,60 +153,59 @@
 00:10:51.152071 state resource/Milestone XProtect Data Collector Server: OnlinePending -> Online (call-done)
 00:10:51.152071 work resource/Milestone XProtect Data Collector Server [node/Cluster2]: not working -> working (started)
 00:10:51.152071 state component/Data Collector on Cluster2: Stopped -> Starting (start)
+00:10:52.205339 state resource/SQL Server: OnlinePending -> Online (call-done)
+00:10:52.205339 work resource/SQL Server [node/Cluster2]: not working -> working (started)
+00:10:52.205339 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+00:10:52.205339 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
+00:10:52.205339 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
+00:10:52.205339 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:10:52.205339 wait database/Surveillance: (analysis) = 2452205339
+00:10:52.205339 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:10:52.205339 wait database/Surveillance_IDP: (analysis) = 654518727
+00:10:52.205339 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:10:52.205339 wait database/SurveillanceLogServerV2: (analysis) = 653489098
+00:10:53.489098 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 653713198
+00:10:53.713198 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:10:53.713198 wait database/SurveillanceLogServerV2: (undo) = 660920719
+00:10:54.518727 wait database/Surveillance_IDP: 18875 -> - (redo) = 654896227
+00:10:54.896227 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:10:54.896227 wait database/Surveillance_IDP: (undo) = 662404430
 00:10:55.031808 state resource/Milestone XProtect Log Server: OnlinePending -> Online (call-done)
 00:10:55.031808 work resource/Milestone XProtect Log Server [node/Cluster2]: not working -> working (started)
 00:10:55.031808 state group/Milestone XProtect Management Server: Pending -> Online (resources)
 00:10:55.031808 event node/Cluster2 [group/Milestone XProtect Management Server]: Operational info -> - (the role is online) = 1201
 00:10:55.031808 state component/Log Server on Cluster2: Stopped -> Starting (start)
+00:10:55.494885 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
+00:10:55.494885 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
+00:10:55.494885 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
+00:10:55.494885 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
 00:10:59.501138 state component/Data Collector on Cluster2: Starting -> Waiting (started)
-00:11:04.222507 state component/Log Server on Cluster2: Starting -> Waiting (started)
-00:11:13.726094 state resource/SQL Server: OnlinePending -> Online (call-done)
-00:11:13.726094 work resource/SQL Server [node/Cluster2]: not working -> working (started)
-00:11:13.726094 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
-00:11:13.726094 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
-00:11:13.726094 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
-00:11:13.726094 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:11:13.726094 wait database/Surveillance: (analysis) = 2473726094
-00:11:13.726094 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:11:13.726094 wait database/Surveillance_IDP: (analysis) = 676039482
-00:11:13.726094 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:11:13.726094 wait database/SurveillanceLogServerV2: (analysis) = 675009853
-00:11:15.009853 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 675233953
-00:11:15.233953 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:11:15.233953 wait database/SurveillanceLogServerV2: (undo) = 682441474
-00:11:16.039482 wait database/Surveillance_IDP: 18875 -> - (redo) = 676416982
-00:11:16.416982 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:11:16.416982 wait database/Surveillance_IDP: (undo) = 683925185
-00:11:17.015640 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
-00:11:17.015640 work resource/SQL Server Agent [node/Cluster2]: not working -> working (started)
-00:11:17.015640 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
-00:11:17.015640 event node/Cluster2 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is online) = 1201
+00:11:04.222507 state component/Log Server on Cluster2: Starting -> Running (started)
+00:11:04.222507 work client/Logging [node/Cluster2]: not working -> working (all is there)
+00:11:11.094066 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
 00:11:21.029519 state component/Event Server on Cluster2: Starting -> Waiting (started)
-00:11:32.614821 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
-00:11:38.669105 state component/Log Server on Cluster2: Waiting -> Running (reconnected)
-00:11:38.669105 work client/Logging [node/Cluster2]: not working -> working (all is there)
 00:12:00.589059 state component/Management Server on Cluster2: Starting -> Waiting (started)
-00:41:13.726094 wait database/Surveillance: 1057 -> - (redo) = 2473747234
-00:41:13.747234 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:41:13.747234 wait database/Surveillance: (undo) = 2479823845
-00:41:33.901799 state component/Management Server on Cluster2: Waiting -> Running (reconnected)
-00:41:33.901799 work client/Log in [node/Cluster2]: not working -> working (all is there)
-00:41:33.901799 work client/Log in by external provider [node/Cluster2]: not working -> working (all is there)
-00:41:33.901799 work client/Configuration [node/Cluster2]: not working -> working (all is there)
-00:41:33.901799 work client/Reports [node/Cluster2]: not working -> not working (the service does not work)
-00:41:33.901799 work client/API [node/Cluster2]: not working -> not working (the service does not work)
-00:41:39.060037 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:41:42.837215 state component/API Gateway on Cluster2: Waiting -> Running (reconnected)
-00:41:42.837215 work client/API [node/Cluster2]: not working -> working (all is there)
-00:41:45.898114 state component/Data Collector on Cluster2: Waiting -> Running (reconnected)
-00:41:45.898114 work client/System monitor [node/Cluster2]: not working -> working (all is there)
-00:41:52.988134 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:41:54.418034 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
-00:41:58.558087 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
-00:42:04.563352 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
-00:42:04.563352 work client/Reports [node/Cluster2]: not working -> working (all is there)
-00:42:07.448238 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
-00:42:18.602632 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
-00:42:18.602632 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
-00:42:22.010765 state component/Event Server on Cluster2: Waiting -> Running (reconnected)
-00:42:22.010765 work client/Events and alarms [node/Cluster2]: not working -> working (all is there)
+00:40:52.205339 wait database/Surveillance: 1057 -> - (redo) = 2452226479
+00:40:52.226479 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:40:52.226479 wait database/Surveillance: (undo) = 2458303090
+00:41:12.381044 state component/Management Server on Cluster2: Waiting -> Running (reconnected)
+00:41:12.381044 work client/Log in [node/Cluster2]: not working -> working (all is there)
+00:41:12.381044 work client/Log in by external provider [node/Cluster2]: not working -> working (all is there)
+00:41:12.381044 work client/Configuration [node/Cluster2]: not working -> working (all is there)
+00:41:12.381044 work client/Reports [node/Cluster2]: not working -> not working (the service does not work)
+00:41:12.381044 work client/API [node/Cluster2]: not working -> not working (the service does not work)
+00:41:17.539282 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:41:21.316460 state component/API Gateway on Cluster2: Waiting -> Running (reconnected)
+00:41:21.316460 work client/API [node/Cluster2]: not working -> working (all is there)
+00:41:24.377359 state component/Data Collector on Cluster2: Waiting -> Running (reconnected)
+00:41:24.377359 work client/System monitor [node/Cluster2]: not working -> working (all is there)
+00:41:31.467379 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:41:32.897279 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:41:37.037332 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
+00:41:43.042597 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
+00:41:43.042597 work client/Reports [node/Cluster2]: not working -> working (all is there)
+00:41:45.927483 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
+00:41:57.081877 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
+00:41:57.081877 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
+00:42:00.490010 state component/Event Server on Cluster2: Waiting -> Running (reconnected)
+00:42:00.490010 work client/Events and alarms [node/Cluster2]: not working -> working (all is there)

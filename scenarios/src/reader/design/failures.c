@@ -3,19 +3,18 @@
 
 #include "models/actions/hazards.h"
 #include "models/actions/ranges.h"
+#include "models/actions/restores.h"
 #include "models/actions/wholes.h"
 #include "scenarios/src/reader/dates.h"
 #include "scenarios/src/reader/design/observed.h"
 #include "scenarios/src/reader/numbers.h"
 #include "scenarios/src/reader/scenario.h"
 #include "scenarios/src/reader/settings.h"
+#include "scenarios/src/reader/working_hours.h"
 
-enum { CREWS_MAX = 64, CREW_SIZE_MAX = 1000, DAYS = 7, DOUBT_MAX = 100 };
+enum { CREWS_MAX = 64, CREW_SIZE_MAX = 1000, DOUBT_MAX = 100 };
 
 const char cs_late_hang_source[] = "the default, and as much more as OperatorReaction is longer";
-
-static const char *const weekdays[DAYS] = {"Monday", "Tuesday",  "Wednesday", "Thursday",
-                                           "Friday", "Saturday", "Sunday"};
 
 /* The members of an entry in "Failures". Kinds that recover by themselves lack the last two. */
 enum member { EVERY, OBSERVED, ON, AT, DOUBT, REPAIR, CREW, MEMBERS };
@@ -37,6 +36,7 @@ struct failures {
     struct cs_scenario_reader steps; /* its design is NULL when that has mistakes */
     struct cs_reader *reader;
     struct cs_name_index crews;
+    int usual_crew;                   /* the one with "RepairsAll"; CS_NONE */
     const struct cs_hazard *defaults; /* as the table has them */
     struct given *given;              /* by default process */
     struct cs_hazard *hazards;        /* the default ones, then the design's own */
@@ -46,58 +46,23 @@ struct failures {
 
 /* ---- Crews ---- */
 
-/* The day of the week that `text` begins with; sets its end. */
-static int day_at(const char *text, const char **end)
-{
-    for (int day = 0; day < DAYS; day++) {
-        size_t length = strlen(weekdays[day]);
-        size_t same = 0;
-        while (same < length && cs_lower(text[same]) == cs_lower(weekdays[day][same])) {
-            same++;
-        }
-        if (same == length) {
-            *end = text + length + strspn(text + length, " ");
-            return day;
-        }
-    }
-    return CS_NONE;
-}
-
-/* "Sunday", or "Monday-Friday", which may pass over the end of the week. */
 static void read_days(struct cs_reader *reader, const cJSON *item, struct cs_crew *crew)
 {
-    const char *end = "";
-    int first = day_at(cs_value_at(reader, item), &end);
-    int last = *end == '-' ? day_at(end + 1 + strspn(end + 1, " "), &end) : first;
-    if (first == CS_NONE || last == CS_NONE || *end != '\0') {
+    if (!cs_parse_days(cs_value_at(reader, item), &crew->days)) {
         cs_expected(reader, item, "days, such as \"Monday-Friday\" or \"Sunday\"");
-        return;
     }
-    crew->days = 0;
-    for (int day = first; day != last; day = (day + 1) % DAYS) {
-        crew->days |= 1u << day;
-    }
-    crew->days |= 1u << last;
 }
 
 static void read_hours(struct cs_reader *reader, const cJSON *item, struct cs_crew *crew)
 {
-    cs_time from = 0;
-    cs_time to = 0;
-    const char *end = cs_time_of_day(cs_value_at(reader, item), &from);
-    end = end == NULL ? "" : end + strspn(end, " ");
-    end = *end == '-' ? cs_time_of_day(end + 1 + strspn(end + 1, " "), &to) : NULL;
-    if (end == NULL || *end != '\0' || to <= from) {
+    if (!cs_parse_hours(cs_value_at(reader, item), &crew->from, &crew->to)) {
         cs_expected(reader, item, "working hours, such as \"08:00-18:00\" or \"00:00-24:00\"");
-        return;
     }
-    crew->from = from;
-    crew->to = to;
 }
 
 static void read_crews(struct failures *f, const cJSON *root, struct cs_design *design)
 {
-    static const char *const allowed[] = {"Name", "Size", "Hours", "Days"};
+    static const char *const allowed[] = {"Name", "Size", "Hours", "Days", "RepairsAll"};
     struct cs_reader *reader = f->reader;
     const cJSON **items = NULL;
     int count = cs_read_entities(reader, cs_json_member(root, "RepairCrews"), "repair crew",
@@ -107,13 +72,22 @@ static void read_crews(struct failures *f, const cJSON *root, struct cs_design *
         const cJSON *size = cs_json_member(items[i], "Size");
         const cJSON *hours = cs_json_member(items[i], "Hours");
         const cJSON *days = cs_json_member(items[i], "Days");
-        int64_t people = 1;
+        const cJSON *all = cs_json_member(items[i], "RepairsAll");
+        bool repairs_all = false;
         crews[i] = (struct cs_crew){
-            .name = f->crews.names[i], .to = CS_DAY, .days = (1u << DAYS) - 1};
+            .name = f->crews.names[i], .to = CS_DAY, .days = (1u << CS_WEEKDAYS) - 1};
         if (!cJSON_IsObject(items[i])) {
             continue;
         }
         cs_check_members(reader, items[i], "a repair crew", allowed, CS_LEN(allowed));
+        if (all != NULL && cs_read_bool(reader, all, &repairs_all) && repairs_all) {
+            if (f->usual_crew != CS_NONE) {
+                cs_error(reader, all, "Only one crew can have \"RepairsAll\", and %s has it.",
+                         cs_quoted(reader, crews[f->usual_crew].name));
+            }
+            f->usual_crew = i;
+        }
+        int64_t people = repairs_all ? CREW_SIZE_MAX : 1;
         if (size != NULL &&
             !cs_read_integer(reader, size, 1, CREW_SIZE_MAX, "simultaneous repairs", &people)) {
             people = 1;
@@ -247,7 +221,8 @@ static void read_times(struct failures *f, const cJSON *item, struct cs_hazard *
     if (crew != NULL && !cs_read_reference(f->reader, crew, &f->crews, &hazard->crew)) {
         hazard->crew = CS_NONE;
     }
-    if (on != NULL && cs_read_choice(f->reader, on, "a day of the week", weekdays, DAYS, &day)) {
+    if (on != NULL &&
+        cs_read_choice(f->reader, on, "a day of the week", cs_weekdays, CS_WEEKDAYS, &day)) {
         hazard->weekday = (int)day;
     }
     if (at != NULL && !cs_read_time_of_day(f->reader, at, &hazard->time_of_day)) {
@@ -697,7 +672,7 @@ static void warn_of_idle_crews(struct cs_reader *reader, const cJSON *root)
     for (const cJSON *crew = cJSON_IsArray(crews) ? crews->child : NULL; crew != NULL;
          crew = crew->next) {
         const char *name = cJSON_GetStringValue(cs_json_member(crew, "Name"));
-        bool is_named = name == NULL;
+        bool is_named = name == NULL || cJSON_IsTrue(cs_json_member(crew, "RepairsAll"));
         for (const cJSON *it = all == NULL ? NULL : all->child; it != NULL; it = it->next) {
             const char *its = cJSON_GetStringValue(cs_json_member(it, "Crew"));
             is_named = is_named || (its != NULL && cs_same_name(its, name));
@@ -705,15 +680,30 @@ static void warn_of_idle_crews(struct cs_reader *reader, const cJSON *root)
         if (!is_named) {
             cs_warn(reader, crew,
                     "The repair crew %s has no effect: no failure names it. Set "
-                    "\"Failures.ServerHardware.Crew\", or that of another failure.",
+                    "\"Failures.ServerHardware.Crew\", or that of another failure, or give it "
+                    "\"RepairsAll\": true.",
                     cs_quoted(reader, name));
+        }
+    }
+}
+
+/* The utility restores power, Windows restarts a component, and stalls end by themselves. */
+static void assign_usual_crew(const struct failures *f, struct cs_design *design)
+{
+    for (int i = 0; design != NULL && f->usual_crew != CS_NONE && i < design->n_hazards; i++) {
+        struct cs_hazard *it = &design->hazards[i];
+        if (it->crew == CS_NONE && it->n_repairs > 0 && it->kind != CS_HZ_SITE_POWER &&
+            it->kind != CS_HZ_COMPONENT_CRASH && !cs_hazard_is_stall(it) &&
+            !cs_hazard_is_pause(it)) {
+            it->crew = f->usual_crew;
         }
     }
 }
 
 void cs_design_read_failures(struct cs_reader *reader, const cJSON *root, struct cs_design *design)
 {
-    struct failures f = {.reader = reader, .steps = {.reader = reader, .design = design}};
+    struct failures f = {
+        .reader = reader, .steps = {.reader = reader, .design = design}, .usual_crew = CS_NONE};
     const cJSON *all = cs_json_member(root, "Failures");
     read_crews(&f, root, design);
     warn_of_idle_crews(reader, root);
@@ -722,6 +712,7 @@ void cs_design_read_failures(struct cs_reader *reader, const cJSON *root, struct
     read_takeover_failure(reader, cs_json_member(root, "TakeoverFailure"), design);
     read_update_time(reader, cs_json_member(root, "UpdateTime"), design);
     if (all == NULL || !cs_is_object(reader, all, "\"Failures\"")) {
+        assign_usual_crew(&f, design);
         return;
     }
     if (design != NULL) {
@@ -758,4 +749,5 @@ void cs_design_read_failures(struct cs_reader *reader, const cJSON *root, struct
         design->hazards = f.hazards;
         design->n_hazards = f.n_hazards;
     }
+    assign_usual_crew(&f, design);
 }

@@ -150,6 +150,9 @@ static void place_storage(struct cs_design_reader *d, const cJSON *storage)
     } else {
         all->of_storage = cs_read_domain(d, storage, "FaultDomain");
     }
+    if (cs_json_member(storage, cs_timings[CS_T_ARRAY_START].name) != NULL) {
+        cs_read_infrastructure_time(d, storage, CS_T_ARRAY_START);
+    }
     bool unused = d->design->n_disks == 0 && !d->disks.incomplete &&
                   !all->hypervisor.shared_datastore;
     if (unused && mirror != NULL) {

@@ -171,7 +171,7 @@ static void lose_paths_at_once(struct cs_design *design)
 void cs_design_read_storage(struct cs_design_reader *d, const cJSON *root)
 {
     static const char *const allowed[] = {"Name", "Type",  "Addresses",   "Networks", "Controllers",
-                                          "MPIO", "Disks", "FaultDomain", "Mirror"};
+                                          "MPIO", "Disks", "FaultDomain", "Mirror",   "StartTime"};
     struct cs_design *design = d->design;
     const cJSON *storage = cs_json_member(root, "Storage");
     const cJSON *list = NULL;

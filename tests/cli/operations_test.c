@@ -1,0 +1,78 @@
+/* What an installation depends on besides its servers: the options of init for that, a cold start,
+ * and an operator who follows Microsoft's procedures to their end. */
+#include <criterion/criterion.h>
+
+#include "tests/cli/support.h"
+
+#define INIT     "@ init design d.json --force "
+#define XPROTECT INIT "--template xprotect "
+#define QUIET    " >/dev/null; "
+#define AG1      "--set 'Groups[SQL Server].Resources[AG1]."
+/* The operator's changes in a site failure, which lasts 3 h. */
+#define OPERATOR(changes)                                                                          \
+    "echo '{\"design\": \"d.json\", \"until\": \"150h\"}' >s.json; "                               \
+    "@ run s.json --failures --runs 1 --trace - " changes                                          \
+    " --set 'Failures={Defaults:false,SitePower of Site A:{Every:100h,Repair:3h}}' | jq -r "       \
+    "'select(.kind == \"action\" and .what == \"Set-Property\") | \"\\(.object) \\(.to)\"'"
+
+Test(operations, init_takes_the_edition_and_refuses_one_that_does_not_fit)
+{
+    expect_is(XPROTECT "--sql-edition standard --nodes A,B,C" QUIET
+                       "@ check d.json --strict >/dev/null && jq -r .SqlServer.Edition d.json",
+              0, "Standard\n");
+    expect_says(XPROTECT "--sql-edition express", 2, "Express can't be clustered");
+    expect_says(XPROTECT "--sql-edition standard --sql availability-group", 2, "one database");
+    expect_says(INIT "--sql-edition standard", 2, "generic has no SQL Server");
+}
+
+Test(operations, init_spreads_domain_controllers_over_the_places)
+{
+    expect_is(XPROTECT "--domain-controllers 2 --rooms 2" QUIET
+                       "jq -r '.Computers[] | select(.DomainController) | .FaultDomain' d.json",
+              0, "Room A\nRoom B\n");
+    expect_says(XPROTECT "--domain-controllers 1 --nodes DC1,N2", 2, "DC1");
+}
+
+Test(operations, support_hours_delay_all_repairs)
+{
+    expect_is("for hours in 24x7 'Monday-Sunday 00:00-24:00' office; do " XPROTECT
+              "--support-hours \"$hours\"" QUIET
+              "@ campaign d.json --years 200 --json; done | jq -sc "
+              "'map(.services[] | select(.id == \"client/Log in\") | .availability.value) | "
+              "map(1 - .) | [.[1] < 1.1 * .[0], .[2] > 2 * .[0]]'",
+              0, "[true,true]\n");
+    expect_says(XPROTECT "--support-hours 9-5", 2, "Monday-Friday 08:00-18:00");
+    expect_says(XPROTECT "--support-hours office" QUIET
+                         "@ check d.json --set 'RepairCrews[+]={Name:Other,RepairsAll:true}'",
+                2, "Only one crew");
+}
+
+Test(operations, nodes_that_are_up_before_their_storage_get_advice)
+{
+#define COLD_START "@ run d.json --fault SitePower --fault 'RestoreSitePower after 20m' --runs 2 "
+    expect_has(XPROTECT QUIET COLD_START "--width 900", 0, "Nodes were up before storage Array");
+    expect_has(COLD_START "--json | jq -r '.recommendations[].id'", 0, "start-order\n");
+    expect_lacks(COLD_START "--width 900 --set Storage.StartTime=0s", 0, "All services recovered",
+                 "Nodes were up before");
+}
+
+Test(operations, the_operator_changes_votes_and_required_secondaries_and_restores_them)
+{
+    expect_is(
+        INIT "--recovery-site" QUIET OPERATOR(AG1 "RequiredSynchronizedSecondariesToCommit=1'"), 0,
+        "node/N3 NodeWeight=1\nnode/N1 NodeWeight=0\nnode/N2 NodeWeight=0\n"
+        "resource/AG1 RequiredSynchronizedSecondariesToCommit=0\n"
+        "node/N1 NodeWeight=1\nnode/N2 NodeWeight=1\nnode/N3 NodeWeight=0\n"
+        "resource/AG1 RequiredSynchronizedSecondariesToCommit=1\n");
+}
+
+Test(operations, the_general_faults_can_be_named_and_are_offered_to_the_page)
+{
+    expect_has(XPROTECT QUIET "@ run d.json --runs 1 --width 900 --fault 'BlockService N1 SQL "
+                              "Server' --fault 'RepairService N1 SQL Server after 1h'",
+               0, "Nobody can log in for 1 h");
+    expect_is("@ faults d.json --json | jq -r '.components[] | select(.name == \"SQL Server\" and "
+              ".type == \"resource\") | .faults[].title | select(test(\"N2\"))'",
+              0, "Doesn't start (N2)\nServes nobody (N2)\n");
+    expect_says("@ run d.json --fault 'BlokService IIS'", 2, "Did you mean \"BlockService IIS\"?");
+}
