@@ -526,8 +526,8 @@ static const struct cs_option options[] = {
     {"monitoring", "ACTION", "what follows a hung service: restart, alert or none (default: none)"},
     CS_HEADING("Domain and support"),
     {"domain-controllers", "N",
-     "1 to 3 domain controllers with DNS, spread over the places (default: not described, so they "
-     "never fail)"},
+     "0 to 3 domain controllers with DNS, spread over the places (default: 0, so the domain never "
+     "fails)"},
     {"support-hours", "HOURS",
      "when repairs can begin: 24x7, office (Monday-Friday 08:00-18:00), or other days and hours in "
      "that form (default: 24x7)"},

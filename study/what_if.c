@@ -183,6 +183,16 @@ static const struct cs_operation *link_named(struct cs_arena *arena, const struc
     return NULL;
 }
 
+/* The name of a variation of a resource, but with the shorter name that the list of parts has. */
+static const char *with_part_name(struct cs_arena *arena, const struct cs_design *design,
+                                  const struct cs_action_spec *action, const char *name)
+{
+    struct cs_action_spec place = *action;
+    place.resource = CS_NONE;
+    return cs_arena_printf(arena, "%s %s%s", cs_fault_spelling(arena, design, &place), name,
+                           (action->flags & CS_O_UNTIL_RESTART) != 0 ? " until restart" : "");
+}
+
 /* A variation of a part, or its repair, with this name; NULL. Sets `title` for a fault. */
 static const struct cs_operation *variation_named(struct cs_arena *arena,
                                                   const struct cs_part_list *parts,
@@ -190,16 +200,20 @@ static const struct cs_operation *variation_named(struct cs_arena *arena,
 {
     const struct cs_design *design = parts->design;
     for (const struct cs_design_part *it = parts->parts; it < parts->parts + parts->count; it++) {
-        const struct cs_variations all = cs_variations_of(arena, design, it, design->n_nodes);
+        const struct cs_variations all = cs_variations_of(arena, design, it, CS_ALL_VARIATIONS);
         for (size_t i = 0; i < 2 * all.count; i++) {
             const struct cs_fault *fault = &all.list[i / 2];
             const struct cs_action_spec *action = i % 2 == 0 ? &fault->action : &fault->repair;
             const char *own = cs_variation_spelling(arena, design, action);
-            if (cs_same_name(own, name)) {
+            if (cs_same_name(own, name) ||
+                (it->kind == CS_PT_RESOURCE &&
+                 cs_same_name(with_part_name(arena, design, action, it->name), name))) {
                 struct cs_operation *operation = CS_NEW(arena, struct cs_operation);
                 *operation = (struct cs_operation){own, action, 1};
-                *title = i % 2 == 0 ? cs_arena_printf(arena, "%s: %s", it->name, fault->title)
-                                    : NULL;
+                const char *target = it->kind == CS_PT_GROUP
+                                         ? design->resources[action->resource].name
+                                         : it->name;
+                *title = i % 2 == 0 ? cs_arena_printf(arena, "%s: %s", target, fault->title) : NULL;
                 return operation;
             }
         }
@@ -294,7 +308,7 @@ static const char *nearest_variation(struct cs_arena *arena, const struct cs_par
     const struct cs_design *design = parts->design;
     const char *best = NULL;
     for (const struct cs_design_part *it = parts->parts; it < parts->parts + parts->count; it++) {
-        const struct cs_variations all = cs_variations_of(arena, design, it, design->n_nodes);
+        const struct cs_variations all = cs_variations_of(arena, design, it, CS_ALL_VARIATIONS);
         for (size_t i = 0; i < all.count; i++) {
             const char *both[] = {cs_variation_spelling(arena, design, &all.list[i].action), best};
             const char *nearer = cs_nearest(name, both, best == NULL ? 1 : 2);

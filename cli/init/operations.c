@@ -73,10 +73,11 @@ const char *cs_first_take_support_hours(struct cs_arena *arena, struct cs_first 
     hours = hours[0] == '\0' && length > 0 ? "00:00-24:00" : hours;
     struct cs_crew crew = {0};
     if (!cs_parse_days(days, &crew.days) || !cs_parse_hours(hours, &crew.from, &crew.to)) {
-        return cs_arena_printf(arena,
-                               "expected 24x7, office, or days and hours such as \"Monday-Friday "
-                               "08:00-18:00\", found '%s'",
-                               answer);
+        return cs_arena_printf(
+            arena,
+            "expected 24x7, office, or days and hours within one day, such as \"Monday-Friday "
+            "08:00-18:00\", found '%s'",
+            answer);
     }
     first->support_days = days;
     first->support_hours = hours;

@@ -168,7 +168,9 @@ struct cs_outcome cs_defect_act(struct cs_world *w, const struct cs_action_spec 
         }
         cs_defect_set(w, slot, defect, true);
         run->temporary |= (uint8_t)(is_temporary ? defect : 0);
-        run->everywhere |= (uint8_t)(is_temporary && is_everywhere ? defect : 0);
+        const bool is_of_pair = action->component != CS_NONE && action->computer == CS_NONE &&
+                                cs_pair_runs(w->design, action->component);
+        run->everywhere |= (uint8_t)(is_temporary && (is_everywhere || is_of_pair) ? defect : 0);
         if (defect == CS_DEFECT_BLOCK) {
             tell_users(w, slot);
         }
@@ -265,6 +267,15 @@ static void end_temporary(struct cs_world *w, int slot, enum cs_defect defect)
     const struct place it = place_of(w, slot);
     const bool is_everywhere = (w->slots[slot].everywhere & defect) != 0;
     const bool is_clussvc = it.target == CLUSTER_SERVICE;
+    if (is_everywhere &&
+        it.target == COPY) { /* of a pair, whose copies have records of their own */
+        const int *copies = &w->first_copy[w->copies[it.index].component];
+        for (int own = cs_copy_slot(w, copies[0]); own < cs_copy_slot(w, copies[1]); own++) {
+            w->slots[own].everywhere &= (uint8_t)~defect;
+            end_temporary(w, own, defect);
+        }
+        return;
+    }
     struct cs_record end = record_of(
         w, slot, is_clussvc ? CS_V_REPAIR_CLUSTER_SERVICE : CS_V_REPAIR_SERVICE, is_everywhere);
     end.to = cs_verbs[defect == CS_DEFECT_BLOCK ? CS_V_BLOCK_SERVICE
@@ -315,9 +326,9 @@ void cs_defects_look(struct cs_world *w)
         }
         run->has_process = !run->has_process;
         if (run->has_process) {
-            cs_monitoring_watch(w, it.target == COPY       ? cs_monitored_copy(w, it.index)
-                                   : it.target == INSTANCE ? w->design->n_resources
-                                                           : it.index);
+            cs_monitoring_watch_new(w, it.target == COPY       ? cs_monitored_copy(w, it.index)
+                                       : it.target == INSTANCE ? w->design->n_resources
+                                                               : it.index);
         } else {
             end_temporary(w, slot, CS_DEFECT_BLOCK);
         }

@@ -45,7 +45,9 @@ bool cs_names_copy(const struct cs_world *w, const struct cs_action_spec *action
 
 int cs_machine_of(const struct cs_world *w, const struct cs_action_spec *action)
 {
-    if (action->component != CS_NONE && cs_pair_runs(w->design, action->component)) {
+    /* The verbs of defects, which may mean all machines, mean exactly the one that they name. */
+    if (action->component != CS_NONE && cs_pair_runs(w->design, action->component) &&
+        (cs_verbs[action->verb].may & CS_A_COMPONENT) == 0) {
         return cs_pair_machine_meant(w, action->computer);
     }
     if (action->node != CS_NONE) {

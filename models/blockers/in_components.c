@@ -163,7 +163,10 @@ static void own_process_blocks(struct cs_walk *walk, int copy)
     if (run->stopped && run->held_by == 0) {
         stop_blocks(walk, copy);
     }
-    (void)cs_defect_blocks(walk, slot, CS_DEFECT_START | CS_DEFECT_STALL, w->names.copy[copy]);
+    if (run->state != CS_COPY_FAILED ||
+        !cs_failed_start_blocks(walk, slot, CS_B_NO_START, w->names.component[it->component])) {
+        (void)cs_defect_blocks(walk, slot, CS_DEFECT_START | CS_DEFECT_STALL, w->names.copy[copy]);
+    }
     if (it->type == CS_C_IDENTITY_PROVIDER && it->node != CS_NONE &&
         !cs_identity_can_start(w, it->node)) {
         (void)cs_certificate_blocks(walk, it->node);

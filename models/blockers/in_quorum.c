@@ -34,8 +34,7 @@ bool cs_node_blocks(struct cs_walk *walk, int node)
     (void)cs_blame(walk, run->service == CS_SVC_HUNG, w->names.service[node],
                    CS_ON(CS_M_NODE, node, CS_V_HANG_CLUSTER_SERVICE));
     const int slot = cs_cluster_service_slot(w, node);
-    const bool has_failed = !cs_is_member(w, node) && w->slots[slot].has_failed &&
-                            cs_defect_blocks(walk, slot, CS_DEFECT_START, w->names.service[node]);
+    const bool has_failed = !cs_is_member(w, node) && w->slots[slot].has_failed;
     (void)cs_blame(walk, run->service == CS_SVC_STOPPED && !run->quarantined && !has_failed,
                    w->names.service[node],
                    CS_ON(CS_M_NODE, node, CS_V_STOP_CLUSTER_NODE, CS_V_STOP_CLUSTER_SERVICE));
@@ -43,6 +42,9 @@ bool cs_node_blocks(struct cs_walk *walk, int node)
         (void)cs_heartbeat_blocks(walk, node, other);
     }
     cs_keep_faults(walk, mark);
+    if (has_failed) {
+        (void)cs_failed_start_blocks(walk, slot, CS_B_NO_CLUSTER_SERVICE, w->names.node[node]);
+    }
     return walk->count > mark;
 }
 

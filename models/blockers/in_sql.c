@@ -168,8 +168,7 @@ static void unclustered_blocks(struct cs_walk *walk, int instance, int from)
                                               CS_V_KILL_SERVICE, CS_V_HANG_SERVICE);
     const int slot = cs_instance_slot(w, computer);
     const bool has_failed = !is_mirrored && process == CS_PROC_KILLED &&
-                            w->slots[slot].has_failed &&
-                            cs_defect_blocks(walk, slot, CS_DEFECT_START, w->names.instance);
+                            cs_failed_start_blocks(walk, slot, CS_B_NO_START, w->names.instance);
     (void)cs_blame(walk, !has_failed || cs_standing_action(w, suspects) != CS_NONE,
                    w->names.instance, suspects);
     if (process == CS_PROC_HUNG && w->design->infrastructure.monitoring == CS_MONITORING_NONE) {

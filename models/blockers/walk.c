@@ -69,6 +69,17 @@ bool cs_defect_blocks(struct cs_walk *walk, int slot, unsigned defects, const ch
     return true;
 }
 
+bool cs_failed_start_blocks(struct cs_walk *walk, int slot, enum cs_blocker_id reason,
+                            const char *part)
+{
+    const int mark = walk->count;
+    if (!walk->w->slots[slot].has_failed) {
+        return false;
+    }
+    (void)cs_defect_blocks(walk, slot, CS_DEFECT_START, part);
+    return cs_explain(walk, mark, reason, part, NULL);
+}
+
 bool cs_unserving_blocks(struct cs_walk *walk, int slot, const char *part)
 {
     const int mark = walk->count;

@@ -44,6 +44,10 @@ bool cs_blame(struct cs_walk *walk, bool is_broken, const char *part, struct cs_
 /* The same for any of these defects of a slot (actions/defects.h). Returns whether it has one. */
 bool cs_defect_blocks(struct cs_walk *walk, int slot, unsigned defects, const char *part);
 
+/* A defect, which may be over, has made the slot's last start fail. Returns whether it is so. */
+bool cs_failed_start_blocks(struct cs_walk *walk, int slot, enum cs_blocker_id reason,
+                            const char *part);
+
 /* The slot runs but serves nobody, and no health check notices that. Returns whether it is so. */
 bool cs_unserving_blocks(struct cs_walk *walk, int slot, const char *part);
 

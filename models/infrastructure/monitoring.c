@@ -67,15 +67,26 @@ void cs_monitoring_reset(struct cs_world *w, uint64_t seed, uint32_t replication
     }
 }
 
-void cs_monitoring_watch(struct cs_world *w, int service)
+static void watch(struct cs_world *w, int service, bool is_new)
 {
     if (cs_monitored_services(w) == 0) {
         return;
     }
     struct cs_monitor_run *run = &w->monitors[service];
     cs_timer_clear(w, service, CS_TIMER_RESPONSE);
-    cs_timer_set(w, service, CS_TIMER_DETECTION,
-                 cs_infrastructure_draw(w, CS_T_MONITOR_DETECT, &run->detection));
+    const cs_time takes = cs_infrastructure_draw(w, CS_T_MONITOR_DETECT, &run->detection);
+    /* A fault that outlasts restarts would else be found again and again in one instant. */
+    cs_timer_set(w, service, CS_TIMER_DETECTION, is_new && takes < CS_SECOND ? CS_SECOND : takes);
+}
+
+void cs_monitoring_watch(struct cs_world *w, int service)
+{
+    watch(w, service, false);
+}
+
+void cs_monitoring_watch_new(struct cs_world *w, int service)
+{
+    watch(w, service, true);
 }
 
 static void end_process(struct cs_world *w, int service)

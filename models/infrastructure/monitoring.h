@@ -25,6 +25,9 @@ void cs_monitoring_reset(struct cs_world *w, uint64_t seed, uint32_t replication
 /* The service has begun to hang. Nothing comes of it in a design without monitoring. */
 void cs_monitoring_watch(struct cs_world *w, int service);
 
+/* The same for a process that serves nobody from its start. Detection takes at least a second. */
+void cs_monitoring_watch_new(struct cs_world *w, int service);
+
 void cs_monitoring_clock(struct cs_world *w, int service, uint8_t timer);
 
 #endif

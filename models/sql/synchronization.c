@@ -211,11 +211,12 @@ bool cs_replica_fills_log(const struct cs_world *w, int group, int replica)
 {
     const struct cs_availability_run *run = &w->availability[group];
     bool fills = false;
-    if (replica != run->last_primary && !run->replicas[replica].is_connected) {
+    if (replica != run->last_primary) {
         CS_EACH_DATABASE(d, w, group)
         {
             const struct copy it = copy_of(w, d, replica);
-            fills = fills || lag_now(w, it) >= lag_that_alarms(w, it);
+            const bool is_absent = !run->replicas[replica].is_connected || it.run->lacks_disk;
+            fills = fills || (is_absent && lag_now(w, it) >= lag_that_alarms(w, it));
         }
     }
     return fills;

@@ -29,7 +29,8 @@ bool cs_replica_is_ready(const struct cs_world *w, int group, int replica);
 /* The primary's working time whose commits the replica lacks, in its worst database (A36). */
 cs_time cs_replica_lag(const struct cs_world *w, int group, int replica);
 
-/* Whether it is absent, and has taken up so much of the primary's log that an operator acts (A68).
+/* Whether it is absent or lacks its disk, and has taken up so much of the primary's log that an
+ * operator acts (A68).
  */
 bool cs_replica_fills_log(const struct cs_world *w, int group, int replica);
 

@@ -81,17 +81,33 @@ static void add_on_nodes(struct offer *offer, struct cs_action_spec about, cs_no
     }
 }
 
+/* The member of a part's first fault that names the part itself; CS_NONE. */
+static int own(const struct cs_design_part *part, enum cs_member_id member)
+{
+    return part->n_faults == 0 ? CS_NONE : part->faults[0].action.references[member];
+}
+
+/* Whether the resource is the part, holds it, or is a name or address of that role. */
+static bool belongs_to(const struct offer *offer, int resource)
+{
+    const struct cs_design_part *part = offer->part;
+    const struct cs_resource *it = &offer->design->resources[resource];
+    const enum cs_class class = cs_types[it->type].class;
+    return part->kind == CS_PT_RESOURCE ? resource == own(part, CS_M_RESOURCE)
+           : part->kind == CS_PT_DISK
+               ? it->disk != CS_NONE && it->disk == own(part, CS_M_DISK)
+               : (class == CS_CLASS_NAME || class == CS_CLASS_ADDRESS) &&
+                     strcmp(offer->design->groups[it->group].name, part->name) == 0;
+}
+
 static void add_of_resources(struct offer *offer, int most_nodes)
 {
     const struct cs_design *design = offer->design;
     struct cs_action_spec about = cs_no_action();
     for (about.resource = 0; about.resource < design->n_resources; about.resource++) {
         const struct cs_resource *it = &design->resources[about.resource];
-        const char *name = offer->part->kind == CS_PT_RESOURCE ? it->name
-                           : it->disk != CS_NONE               ? design->disks[it->disk].name
-                                                               : "";
         if (about.resource != design->witness && !design->groups[it->group].planned &&
-            strcmp(name, offer->part->name) == 0) {
+            belongs_to(offer, about.resource)) {
             add_on_nodes(offer, about, offer->part->nodes & it->possible_owners, most_nodes);
         }
     }
@@ -114,21 +130,17 @@ static void add_of_component(struct offer *offer, int component, int most_nodes)
     }
 }
 
-/* The member of a part's first fault that names the part itself; CS_NONE. */
-static int own(const struct cs_design_part *part, enum cs_member_id member)
-{
-    return part->n_faults == 0 ? CS_NONE : part->faults[0].action.references[member];
-}
-
 struct cs_variations cs_variations_of(struct cs_arena *arena, const struct cs_design *design,
                                       const struct cs_design_part *part, int most_nodes)
 {
     enum { FOR_ALL = 4, FOR_EACH = 2 };
-    const size_t room = FOR_ALL + FOR_EACH * (size_t)(cs_count(part->nodes) + CS_PAIR_NODES);
+    const bool is_role = part->kind == CS_PT_GROUP && most_nodes == CS_ALL_VARIATIONS;
+    const size_t room = (FOR_ALL + FOR_EACH * (size_t)(cs_count(part->nodes) + CS_PAIR_NODES)) *
+                        (is_role ? (size_t)design->n_resources : 1);
     struct offer offer = {
         arena, design, part, {CS_NEW_ARRAY(arena, struct cs_fault, room), 0}, room};
     struct cs_action_spec about = cs_no_action();
-    if (part->kind == CS_PT_RESOURCE || part->kind == CS_PT_DISK) {
+    if (part->kind == CS_PT_RESOURCE || part->kind == CS_PT_DISK || is_role) {
         add_of_resources(&offer, most_nodes);
     } else if (part->kind == CS_PT_COMPONENT && own(part, CS_M_COMPONENT) != CS_NONE) {
         add_of_component(&offer, own(part, CS_M_COMPONENT), most_nodes);

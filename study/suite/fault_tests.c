@@ -288,18 +288,35 @@ static void lose_recorders(struct cs_test_draft *draft, bool is_hot)
 
 /* ---- Any failure of the catalogue ---- */
 
-/* Adds the steps as "fault", "fault2" …, and returns the time of the last. */
+static cs_time mean_start(const struct cs_design *design)
+{
+    const struct cs_duration start = cs_array_start_time(design);
+    return cs_dist_mean(&start.dist);
+}
+
+/* Adds the steps as "fault", "fault2" …, and returns the time of the last. The return of storage
+ * that has to start gets the plain id, because all else waits for it. */
 static cs_time add_steps(struct cs_test_draft *draft, const char *id,
                          const struct cs_operation *operation, cs_time at, bool is_repair)
 {
     cs_time last = at;
-    for (size_t i = 0; i < operation->n_steps; i++) {
+    const size_t count = operation->n_steps;
+    const bool starts_storage = count > 1 && operation->steps[0].verb == CS_V_POWER_ON &&
+                                operation->steps[count - 1].verb == CS_V_REPAIR_STORAGE &&
+                                operation->steps[count - 1].delay == mean_start(draft->design);
+    for (size_t i = 0; i < count; i++) {
         const struct cs_action_spec *step = &operation->steps[i];
+        const size_t number = (i + starts_storage) % count;
+        struct cs_action_spec written = *step;
+        if (starts_storage && number == 0) { /* so that it follows a change of StartTime */
+            written.flags |= CS_O_POWER_LOSS;
+            written.delay = 0;
+        }
         struct cs_text json = {0};
-        cs_fault_action_json(&json, NULL, draft->design, step);
+        cs_fault_action_json(&json, NULL, draft->design, &written);
         cJSON *action = CS_DO(draft, "{'id':$,'at':$}",
-                              i == 0 ? id : CS_DRAFT_TEXT(draft, "%s%zu", id, i + 1),
-                              cs_draft_time(draft, at + step->delay));
+                              number == 0 ? id : CS_DRAFT_TEXT(draft, "%s%zu", id, number + 1),
+                              cs_draft_time(draft, at + written.delay));
         const cJSON *members = cs_json_read(draft->edit.json, "", json.bytes, json.length, 1, NULL);
         for (const cJSON *member = members->child; member != NULL; member = member->next) {
             cs_edit_copy(&draft->edit, action, member->string, member);

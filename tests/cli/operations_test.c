@@ -76,3 +76,41 @@ Test(operations, the_general_faults_can_be_named_and_are_offered_to_the_page)
               0, "Doesn't start (N2)\nServes nobody (N2)\n");
     expect_says("@ run d.json --fault 'BlokService IIS'", 2, "Did you mean \"BlockService IIS\"?");
 }
+
+#define RUN_WITH(faults) "@ run d.json --runs 1 --width 900 " faults
+
+Test(operations, in_a_pair_a_general_fault_stays_with_the_computer_that_it_names)
+{
+    expect_has(INIT "--template failover-pair" QUIET RUN_WITH(
+                   "--fault 'BreakService N2 Management Server' --fault 'PowerLoss N1 after 10m'"),
+               0, "N2 cannot start the services");
+    expect_lacks(RUN_WITH("--fault 'BlockService N2 IIS'"), 0, "IIS on N2", "log in for");
+    expect_has(RUN_WITH("--fault 'BlockService Management Server until restart' "
+                        "--fault 'Switch-Pair after 10m'"),
+               0, "Nobody can log in for 1");
+}
+
+Test(operations, a_clustered_service_and_an_address_can_be_named_and_a_failed_start_is_explained)
+{
+    expect_has(XPROTECT QUIET RUN_WITH("--fault 'BlockService N1 Management Server'"), 0,
+               "No health check noticed that the Management Server served nobody.");
+    expect_has(RUN_WITH("--fault 'BlockService VMS IP'"), 0, "served nobody");
+    expect_has(RUN_WITH("--fault 'BreakClusterService N2' --fault 'Restart-Computer N2 after 1m' "
+                        "--fault 'PowerLoss N1 after 20m'"),
+               0, "The Cluster service of N2 could not be started.");
+}
+
+Test(operations, a_generated_power_failure_follows_the_start_time_of_the_storage)
+{
+    expect_has(XPROTECT QUIET "@ init scenario s.json --design d.json --fault SitePower" QUIET
+                              "@ run s.json --runs 1 --set Storage.StartTime=20m",
+               1, "50:00  Storage Array is available again.");
+}
+
+Test(operations, monitoring_without_delay_restarts_a_lasting_fault_once_a_second)
+{
+    expect_is(XPROTECT "--sql outside --monitoring restart" QUIET
+                       "@ run d.json --runs 1 --set Monitoring.DetectionTime=0s --until 11m "
+                       "--fault 'BlockService SQL Server' --trace - | grep -c '\"KillService\"'",
+              0, "60\n");
+}

@@ -150,6 +150,7 @@ Test(replica_operator, has_a_task_only_where_it_helps_and_is_allowed, .init = be
         /* Half of 1,000 MB lasts 17 min. */
         {SETTING("LogSpaceMB", "1000"), ON("10m", "PowerLoss", "N2"), CS_TASK_REMOVE_REPLICA},
         {SETTING("LogSpaceMB", "1000"), ON("15m", "PowerLoss", "N2"), NONE},
+        {SETTING("LogSpaceMB", "1000"), ON("10m", "FailReplicaDisk", "N2"), CS_TASK_REMOVE_REPLICA},
         {REQUIRED("1"), ON("10m", "PowerLoss", "N2"), CS_TASK_LOWER_REQUIRED},
         {REQUIRED("1") ASYNCHRONOUS(1), "", NONE}, /* a flaw of the design */
         {",'SqlServer.Databases[+]':{'Name':'msdb'}", SWITCH("10m"), NONE},

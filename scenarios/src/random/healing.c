@@ -441,10 +441,11 @@ static void start_resources(struct healing *h)
 }
 
 /* Whether the role may go home at a time of day, which may be just before the end. */
-static bool may_fail_back_late(const struct cs_group *group)
+static bool may_fail_back_late(const struct maker *m, const struct cs_group *group)
 {
     return group->props[CS_P_AUTO_FAILBACK_TYPE].value == 1 &&
-           group->props[CS_P_FAILBACK_WINDOW_START].value <= 23;
+           (group->props[CS_P_FAILBACK_WINDOW_START].value <= 23 ||
+            m->most[CS_P_FAILBACK_WINDOW_START] != 0);
 }
 
 static void expect(struct healing *h, cs_time online)
@@ -462,7 +463,7 @@ static void expect(struct healing *h, cs_time online)
         }
     }
     for (int g = 0; g < m->roles; g++) {
-        if (must_run(h, g) && !may_fail_back_late(&h->design->groups[g])) {
+        if (must_run(h, g) && !may_fail_back_late(m, &h->design->groups[g])) {
             cs_text_printf(m->out,
                            ",\n {\"id\": \"online-G%d\", \"group\": \"G%d\", \"is\": \"Online\", "
                            "\"within\": \"%s\", \"after\": \"h%d\"}",

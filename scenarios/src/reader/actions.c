@@ -142,7 +142,11 @@ static bool read_verb(struct cs_scenario_reader *s, const cJSON *item, const cha
             cs_json_member(item, cs_members[i].name) == NULL) {
             cs_error(s->reader, item, "\"%s\" is missing. %s requires it%s.", cs_members[i].name,
                      cs_verbs[choice].name,
-                     (cs_verbs[choice].may & CS_A_COMPONENT) != 0 ? ", or \"component\"" : "");
+                     (cs_verbs[choice].may & CS_A_COMPONENT) == 0 ? ""
+                     : s->design == NULL || s->design->sql.n_groups == 0
+                         ? ", or \"component\""
+                         : ", or \"component\". For SQL Server on a node with replicas, use "
+                           "KillInstance: it then stays stopped until RepairInstance or a reboot");
         }
     }
     for (; *own != NULL; own++) {
@@ -659,6 +663,19 @@ static void read_condition(struct cs_scenario_reader *s, const cJSON *when,
     }
 }
 
+/* How long the storage needs to start, if the action gives it its power back; else 0. */
+static cs_time start_of_storage(const struct cs_scenario_reader *s,
+                                const struct cs_action_spec *action)
+{
+    if (s->design == NULL || action->verb != CS_V_REPAIR_STORAGE ||
+        (action->flags & CS_O_POWER_LOSS) == 0) {
+        return 0;
+    }
+    const struct cs_duration start = cs_array_start_time(s->design);
+    const cs_time mean = cs_dist_mean(&start.dist), room = CS_TIME_MAX - action->delay;
+    return mean < room ? mean : room;
+}
+
 /* Reads "at" or "delay", NULL if neither is there: the action must not be later than the run. */
 static void read_delay(struct cs_scenario_reader *s, const cJSON *duration,
                        struct cs_action_spec *action)
@@ -823,6 +840,7 @@ void cs_scenario_read_actions(struct cs_scenario_reader *s, const cJSON *root)
         interval = read_repetition(s, s->action_items[i], action);
         if (read_verb(s, s->action_items[i], own_of_action, action)) {
             read_objects(s, s->action_items[i], action);
+            action->delay += start_of_storage(s, action);
         }
     }
     check_circles(s, actions, count);
@@ -864,6 +882,7 @@ int cs_scenario_read_steps(struct cs_scenario_reader *s, const cJSON *list, bool
             read_chance(s->reader, chance, &step->chance_ppm);
         }
         read_objects(s, item, step);
+        step->delay += start_of_storage(s, step);
     }
     return count;
 }
