@@ -137,3 +137,15 @@ bool cs_is_site_power(const struct cs_story *story, const struct cs_record *faul
     return (nodes != NULL && lost > 1 && lost == nodes->value) ||
            cs_story_failure_type(story, fault) == CS_AFTER_SITE;
 }
+
+bool cs_ends_cold_start(const struct cs_story *story, const struct cs_record *action)
+{
+    const struct cs_records actions = cs_records_until(cs_records_of(story, CS_KIND_ACTION),
+                                                       action->t_us);
+    for (size_t i = actions.count; cs_is_verb(action->what, CS_V_REPAIR_STORAGE) && i-- > 0;) {
+        if (cs_is_verb(actions.list[i]->what, CS_V_FAIL_STORAGE)) {
+            return cs_same_text(actions.list[i]->to, cs_members[CS_M_POWER_LOSS].name);
+        }
+    }
+    return false;
+}

@@ -38,4 +38,7 @@ bool cs_is_repair_of(const struct cs_record *record, const struct cs_record *fau
 /* Whether the fault, which may be NULL, is part of a power failure of all nodes. */
 bool cs_is_site_power(const struct cs_story *story, const struct cs_record *fault);
 
+/* Whether the action is a RepairStorage that stands for the array's start after a loss of power. */
+bool cs_ends_cold_start(const struct cs_story *story, const struct cs_record *action);
+
 #endif

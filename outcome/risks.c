@@ -186,6 +186,10 @@ static void note_fault(struct finder *finder, const struct cs_record *fault)
         }
         return;
     }
+    if (cs_is_verb(fault->what, CS_V_BLOCK_SERVICE) && fault->object != NULL) {
+        note(finder, CS_RISK_UNSERVING_ON_NODE, name, fault)->here = cs_story_name(fault->object);
+        return;
+    }
     enum cs_risk_kind risk = CS_RISK_NOT_REPAIRED;
     if (cs_is_part(fault->subject, CS_PT_INTERFACE) || cs_is_part(fault->subject, CS_PT_NETWORK)) {
         risk = risk_of_network(story, fault);

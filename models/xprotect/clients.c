@@ -343,7 +343,9 @@ bool cs_component_serves(const struct cs_world *w, int component)
 void cs_clients_note_addresses(struct cs_world *w)
 {
     struct view view = {.w = w, .component = cs_component_of_type(w, CS_C_SERVICE_CHANNEL)};
-    if (view.component != CS_NONE && beside_manager(&view) == WRONG_ADDRESS) {
+    /* An address that serves nobody leads nowhere, but is not wrong. */
+    if (view.component != CS_NONE && w->g->n_unserving == 0 &&
+        beside_manager(&view) == WRONG_ADDRESS) {
         cs_because(&w->kernel, 0);
         cs_tell(w, (struct cs_record){.kind = CS_KIND_NOTE,
                                       .subject = w->names.component[view.component],

@@ -5,6 +5,7 @@
 
 #include "outcome/delays.h"
 #include "outcome/index.h"
+#include "outcome/lookup.h"
 #include "outcome/partial.h"
 #include "reports/document/advice.h"
 #include "reports/document/summary_harms.h"
@@ -154,6 +155,19 @@ static const struct cs_record *repair_before_retry(const struct cs_story *story,
     return NULL;
 }
 
+/* Whether the action was a start that failed, so that only the cluster's retry ended the outage. */
+static bool was_in_vain(const struct cs_story *story, const struct cs_outage *outage,
+                        const struct cs_record *action)
+{
+    const bool starts = cs_is_verb(action->what, CS_V_START_CLUSTER_GROUP) ||
+                        cs_is_verb(action->what, CS_V_START_CLUSTER_RESOURCE);
+    const struct cs_record *at = outage->ended;
+    while (starts && at != NULL && at > action && !cs_story_is_retry(at)) {
+        at = cs_story_cause(story, at);
+    }
+    return starts && at != NULL && at > action;
+}
+
 /* The repair or action that ended an outage; NULL: it ended by itself, or not at all. */
 static const struct cs_record *help_of(const struct cs_story *story, const struct cs_outage *outage)
 {
@@ -181,7 +195,8 @@ static const struct cs_record *help_of(const struct cs_story *story, const struc
         }
     }
     const struct cs_record *root = cs_story_root(story, outage->ended);
-    if (root == outage->root || root->kind != CS_KIND_ACTION || root->t_us < outage->from) {
+    if (root == outage->root || root->kind != CS_KIND_ACTION || root->t_us < outage->from ||
+        was_in_vain(story, outage, root)) {
         return repair_before_retry(story, outage);
     }
     const struct cs_record *next = root + 1; /* at least the end of the run follows */
@@ -198,7 +213,7 @@ static const struct cs_record *storage_repair_before(const struct cs_story *stor
     for (size_t i = actions.count; i-- > 0 && actions.list[i]->t_us > outage->from;) {
         if (actions.list[i] < help && (cs_is_verb(actions.list[i]->what, CS_V_REPAIR_DISK) ||
                                        cs_is_verb(actions.list[i]->what, CS_V_REPAIR_STORAGE))) {
-            return actions.list[i];
+            return cs_ends_cold_start(story, actions.list[i]) ? NULL : actions.list[i];
         }
     }
     return NULL;

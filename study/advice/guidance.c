@@ -276,6 +276,30 @@ static bool lost_network(struct incident *it)
     return true;
 }
 
+/* The BlockService behind the outage, if no restart ends it; NULL. */
+static const struct cs_action_spec *lasting_block(struct incident *it)
+{
+    const struct cs_blocking *found = blocked_by(it, CS_B_SERVES_NOBODY);
+    const struct cs_action_spec *fault = found == NULL
+                                             ? NULL
+                                             : performed_by(it->evidence, found->cause).action;
+    it->words.name = found == NULL ? NULL : cs_story_name(found->part);
+    return fault != NULL && (fault->flags & CS_O_UNTIL_RESTART) == 0 ? fault : NULL;
+}
+
+static bool serves_elsewhere(struct incident *it)
+{
+    const struct cs_action_spec *fault = lasting_block(it);
+    return fault != NULL && ((fault->node != CS_NONE && it->design->n_nodes > 1) ||
+                             (fault->computer != CS_NONE &&
+                              cs_pair_node_on(it->design, fault->computer) != CS_NONE));
+}
+
+static bool serves_nowhere(struct incident *it)
+{
+    return lasting_block(it) != NULL;
+}
+
 static bool hang_unseen(struct incident *it)
 {
     return it->design->infrastructure.monitoring == CS_MONITORING_NONE &&

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "models/actions/hazards.h"
+#include "outcome/lookup.h"
 #include "reports/language/numbers.h"
 #include "reports/language/tasks.h"
 #include "study/advice/finders.h"
@@ -69,6 +70,18 @@ static const char *role_left_failed(const struct cs_evidence *e, const struct cs
     return NULL;
 }
 
+/* Whether the repair gives power to an array, which then has to start. */
+static bool starts_array(const struct cs_evidence *e, const struct cs_record *repair)
+{
+    bool starts = false;
+    for (const struct cs_record *at = repair; at < e->story->end && at->t_us == repair->t_us;
+         at++) {
+        starts = starts || (at->kind == CS_KIND_WAIT && at->cause == repair->seq &&
+                            cs_same_text(at->what, cs_timings[CS_T_ARRAY_START].name));
+    }
+    return starts;
+}
+
 bool cs_propose_start_after_repair(const struct cs_evidence *e, const struct cs_record *record,
                                    struct cs_candidate *c)
 {
@@ -80,7 +93,14 @@ bool cs_propose_start_after_repair(const struct cs_evidence *e, const struct cs_
     if (c->words.role == NULL) {
         return false;
     }
-    add_action(e, action, "1m", CS_V_START_CLUSTER_GROUP, c->words.role, c);
+    const struct cs_duration start = cs_array_start_time(e->scenario->design);
+    const cs_time wait = starts_array(e, record) ? cs_dist_slowest(&start.dist) : 0;
+    if (wait > 0 || cs_ends_cold_start(e->story, action)) {
+        c->title = CS_T_ADVICE_START_COLD;
+    }
+    const cs_time minutes = 1 + (wait + CS_MINUTE - 1) / CS_MINUTE;
+    add_action(e, action, cs_arena_printf(e->arena, "%lldm", (long long)minutes),
+               CS_V_START_CLUSTER_GROUP, c->words.role, c);
     return true;
 }
 

@@ -13,6 +13,7 @@ struct offer {
     const struct cs_design_part *part;
     struct cs_variations all;
     size_t room;
+    bool has_all; /* CS_ALL_VARIATIONS */
 };
 
 static const struct cs_fault_type *type_of(enum cs_verb_id verb)
@@ -42,7 +43,7 @@ static void add(struct offer *offer, enum cs_verb_id verb, const char *title, co
 {
     const struct cs_fault_type *type = type_of(verb);
     action.verb = verb;
-    if (is_listed(offer->part, &action)) {
+    if (!offer->has_all && is_listed(offer->part, &action)) {
         return;
     }
     struct cs_action_spec repair = action;
@@ -62,11 +63,16 @@ static void add_both(struct offer *offer, const char *machine, struct cs_action_
     add(offer, CS_V_BLOCK_SERVICE, is_sql ? "SQL Server serves nobody" : "Serves nobody", machine,
         about);
     about.flags = CS_O_UNTIL_RESTART;
-    if (machine == NULL) {
+    if (offer->has_all) {
+        add(offer, CS_V_BREAK_SERVICE,
+            is_sql ? "SQL Server fails at its next start" : "Fails at its next start", machine,
+            about);
+    }
+    if (machine == NULL || offer->has_all) {
         add(offer, CS_V_BLOCK_SERVICE,
             is_sql ? "SQL Server serves nobody until its restart"
                    : "Serves nobody until its restart",
-            NULL, about);
+            machine, about);
     }
 }
 
@@ -130,24 +136,38 @@ static void add_of_component(struct offer *offer, int component, int most_nodes)
     }
 }
 
+static void add_of_cluster_service(struct offer *offer, int node)
+{
+    const enum cs_verb_id verb = CS_V_BREAK_CLUSTER_SERVICE;
+    struct cs_action_spec about = cs_no_action();
+    if (offer->has_all && node == 0) {
+        add(offer, verb, type_of(verb)->title, "and all other nodes", about);
+    }
+    about.node = node;
+    add(offer, verb, type_of(verb)->title, NULL, about);
+    about.flags = CS_O_UNTIL_RESTART;
+    if (offer->has_all) {
+        add(offer, verb, "Cluster service fails at its next start", NULL, about);
+    }
+}
+
 struct cs_variations cs_variations_of(struct cs_arena *arena, const struct cs_design *design,
                                       const struct cs_design_part *part, int most_nodes)
 {
-    enum { FOR_ALL = 4, FOR_EACH = 2 };
+    enum { FOR_ALL = 5, FOR_EACH = 4 };
     const bool is_role = part->kind == CS_PT_GROUP && most_nodes == CS_ALL_VARIATIONS;
     const size_t room = (FOR_ALL + FOR_EACH * (size_t)(cs_count(part->nodes) + CS_PAIR_NODES)) *
                         (is_role ? (size_t)design->n_resources : 1);
-    struct offer offer = {
-        arena, design, part, {CS_NEW_ARRAY(arena, struct cs_fault, room), 0}, room};
+    struct offer offer = {arena, design,
+                          part,  {CS_NEW_ARRAY(arena, struct cs_fault, room), 0},
+                          room,  most_nodes == CS_ALL_VARIATIONS};
     struct cs_action_spec about = cs_no_action();
     if (part->kind == CS_PT_RESOURCE || part->kind == CS_PT_DISK || is_role) {
         add_of_resources(&offer, most_nodes);
     } else if (part->kind == CS_PT_COMPONENT && own(part, CS_M_COMPONENT) != CS_NONE) {
         add_of_component(&offer, own(part, CS_M_COMPONENT), most_nodes);
     } else if (part->kind == CS_PT_NODE && own(part, CS_M_NODE) != CS_NONE) {
-        about.node = own(part, CS_M_NODE);
-        add(&offer, CS_V_BREAK_CLUSTER_SERVICE, type_of(CS_V_BREAK_CLUSTER_SERVICE)->title, NULL,
-            about);
+        add_of_cluster_service(&offer, own(part, CS_M_NODE));
     } else if (part->kind == CS_PT_COMPUTER && own(part, CS_M_COMPUTER) != CS_NONE &&
                cs_sql_runs_on(design, own(part, CS_M_COMPUTER))) {
         about.computer = own(part, CS_M_COMPUTER);

@@ -11,7 +11,7 @@ struct cs_variations {
     size_t count;
 };
 
-/* For `most_nodes`: every node, and for a role also its names and addresses. */
+/* For `most_nodes`: every node and end, and for a role also its names and addresses. */
 enum { CS_ALL_VARIATIONS = CS_NODES_MAX };
 
 /* Those that the part's own faults don't have. Single nodes are named only if no more than

@@ -114,3 +114,25 @@ Test(operations, monitoring_without_delay_restarts_a_lasting_fault_once_a_second
                        "--fault 'BlockService SQL Server' --trace - | grep -c '\"KillService\"'",
               0, "60\n");
 }
+
+#define TWICE(faults) "@ run d.json --runs 2 --width 900 " faults
+
+Test(operations, advice_for_a_service_that_serves_nobody_depends_on_what_ends_the_fault)
+{
+    expect_has(XPROTECT QUIET TWICE("--fault 'BlockService N1 IIS'"), 0, "move to the other node");
+    expect_has(TWICE("--fault 'BlockService IIS'"), 0, "a restart does not cure");
+    expect_lacks(TWICE("--fault 'BlockService N1 IIS until restart'"), 0,
+                 "Recommendation: ", "a restart does not");
+    expect_has(RUN_WITH("--fault 'BlockService N2 SQL Server'"), 0,
+               "SQL Server on N2 cannot serve");
+    expect_lacks(RUN_WITH("--fault 'BlockService VMS IP'"), 0, "served nobody", "leads to a node");
+}
+
+Test(operations, a_start_before_the_storage_is_up_is_neither_advised_nor_credited)
+{
+    expect_has(XPROTECT QUIET COLD_START "--width 900", 0, "once the storage has started");
+    expect_lacks(COLD_START "--width 900 --fault 'Start-ClusterGroup SQL Server after 2m'", 0,
+                 "All services recovered 5", "manual action");
+    expect_has(COLD_START "--width 900 --fault 'Start-ClusterGroup SQL Server after 15m'", 0,
+               "after manual action: role SQL Server");
+}
