@@ -59,7 +59,7 @@ def main(program: str) -> int:
     names = [it["name"] for it in campaign(program, "--years", "10")["failures"]]
     kinds = [name.split(" of ")[0] for name in names]
     off = [f"--set=Failures.{kind}.Every=never" for kind in sorted(set(kinds) - set(KINDS))]
-    result = campaign(program, "--years", "20000", *off)
+    result = campaign(program, "--years", "20000", "--set=Storage.StartTime=0s", *off)
     role = next(it for it in result["services"] if it["doubtLowYear_us"])
     own = role["doubtLowYear_us"], role["doubtHighYear_us"]
     parts = {kind: sum(it["name"].split(" of ")[0] == kind for it in role["causes"])

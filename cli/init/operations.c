@@ -37,11 +37,11 @@ static const char *objection_to(const struct cs_first *first, enum cs_edition ed
 const char *cs_first_take_sql_edition(struct cs_arena *arena, struct cs_first *first,
                                       const char *answer)
 {
-    static const char *const editions[CS_EDITIONS] = {[CS_EDITION_EXPRESS] = "express",
-                                                      [CS_EDITION_STANDARD] = "standard",
-                                                      [CS_EDITION_ENTERPRISE] = "enterprise"};
+    static const char *const editions[] = {[CS_EDITION_EXPRESS] = "express",
+                                           [CS_EDITION_STANDARD] = "standard",
+                                           [CS_EDITION_ENTERPRISE] = "enterprise"};
     int edition = 0;
-    const char *wrong = cs_first_choose(arena, editions, CS_EDITIONS, answer, &edition);
+    const char *wrong = cs_first_choose(arena, editions, CS_LEN(editions), answer, &edition);
     wrong = wrong != NULL ? wrong : objection_to(first, (enum cs_edition)edition);
     first->sql_edition = wrong == NULL ? cs_edition_name((enum cs_edition)edition) : NULL;
     return wrong;

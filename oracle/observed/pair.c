@@ -227,8 +227,8 @@ static void follow_node(struct cs_observed *world, const struct cs_record *recor
 /* Whether the node's SQL Server or Management Server can't be started, so its start fails (M33). */
 static bool has_broken_service(const struct cs_observed *world, int node)
 {
-    for (const struct cs_ow_fault *it = world->faults; it < world->faults + world->fault_count;
-         it++) {
+    for (int i = 0; i < world->fault_count; i++) {
+        const struct cs_ow_fault *it = &world->faults[i];
         const bool is_sql = it->subject.type == CS_OW_INSTANCE;
         const bool is_needed = is_sql ? it->subject.index == world->pair->instance
                                       : it->subject.type == CS_OW_COPY &&

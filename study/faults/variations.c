@@ -79,7 +79,12 @@ static void add_both(struct offer *offer, const char *machine, struct cs_action_
 static void add_on_nodes(struct offer *offer, struct cs_action_spec about, cs_nodes nodes,
                          int most_nodes)
 {
+    const size_t first = offer->all.count;
     add_both(offer, NULL, about);
+    for (size_t i = first; about.component != CS_NONE && nodes != 0 && i < offer->all.count; i++) {
+        struct cs_fault *it = &offer->all.list[i]; /* the page offers it in the menu of each node */
+        it->title = cs_arena_printf(offer->arena, "%s (all nodes)", it->title);
+    }
     CS_EACH_NODE(n, cs_count(nodes) > 1 && cs_count(nodes) <= most_nodes ? nodes : 0)
     {
         about.node = n;

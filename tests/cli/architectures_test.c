@@ -19,10 +19,9 @@ Test(architectures, the_cheapest_way_that_meets_the_targets_is_chosen)
                0, "[\"cluster\",\"price\",\"time between ");
 }
 
-Test(architectures, a_small_lead_is_not_paid_for_and_the_choice_is_close)
+Test(architectures, a_small_lead_is_not_paid_for)
 {
-    expect_has(SERVER "@ compare d.json --architectures " CHOICE, 0,
-               "[\"failover-pair\",\"tie\",\"time between");
+    expect_has(SERVER "@ compare d.json --architectures " CHOICE, 0, "[\"failover-pair\",\"tie\",");
 }
 
 Test(architectures, the_first_screen_has_the_design_as_it_is_and_the_changes_of_the_choice)

@@ -196,28 +196,31 @@ Test(assess, only_the_terminal_has_ids_of_prices)
 }
 
 /* A standby helps recording alone, and a controller log-in alone. */
-#define TWO_CHANGES                                                                                \
+#define TWO_CHANGES(percent)                                                                       \
     "@ init design d.json --template xprotect --recording-servers 1 "                              \
     "--failover-recording-servers 0 >o; " ASSESS                                                   \
     "--forbid witness --forbid mirror --forbid switch --forbid monitoring --forbid node "          \
-    "--forbid stay --forbid monitor --target 'Log in=99.94%' --json "
+    "--forbid stay --forbid monitor --target 'Log in=" percent "%' --json "
 
 Test(assess, a_target_that_another_use_of_the_budget_meets_is_not_out_of_reach)
 {
-    expect_is(TWO_CHANGES
-              "--target Recording=99.99% --price standby=7000 --price controller=6000 "
-              "--budget 7000 >a; jq -c '[.instead[].changes]' a; "
-              "jq -r '.summary | .headline, (.blocks[].rows[]? | map(.text) | join(\"; \"))' a | "
-              "grep -e 'out of reach' -e Instead",
-              0,
-              "[[\"controller\"],null]\nInstead of change 1: Add a second storage controller, with "
-              "MPIO; 6,000; 1 of 2\n");
+    expect_is(
+        TWO_CHANGES(
+            "99.955") "--target Recording=99.99% --price standby=7000 --price controller=6000 "
+                      "--budget 7000 >a; jq -c '[.instead[].changes]' a; "
+                      "jq -r '.summary | .headline, (.blocks[].rows[]? | map(.text) | join(\"; "
+                      "\"))' a | "
+                      "grep -e 'out of reach' -e Instead",
+        0,
+        "[[\"controller\"],null]\nInstead of change 1: Add a second storage controller, with "
+        "MPIO; 6,000; 1 of 2\n");
 }
 
 Test(assess, a_step_that_only_an_outage_limit_needs_says_so)
 {
-    expect_is(TWO_CHANGES "--forbid storage-shutdown --target Recording=3m >a; "
-                          "jq -c '[.summary.steps[].reason | test(\"chosen to come closer\")]' a",
+    expect_is(TWO_CHANGES(
+                  "99.94") "--forbid storage-shutdown --target Recording=3m >a; "
+                           "jq -c '[.summary.steps[].reason | test(\"chosen to come closer\")]' a",
               0, "[true,false]\n");
 }
 

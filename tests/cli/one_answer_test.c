@@ -10,16 +10,16 @@
 
 Test(one_answer, only_single_failures_rank_designs_by_a_limit)
 {
-    /* By chance, only the cluster meets an overlap in these years. */
-    expect_is(WAYS
-              "@ compare w/cluster.json w/failover-pair.json --years 2000 --width 300 | grep -o "
-              "-e 'together.* Met$' -e 'too close to call' | sed 's/,.* / /'",
+    /* By chance, only the availability group meets an overlap in these years. */
+    expect_is(WAYS "@ compare w/availability-group.json w/failover-pair.json --years 2000 --width "
+                   "300 | grep -o "
+                   "-e 'together.* Met$' -e 'too close to call' | sed 's/,.* / /'",
               0, "together Met\ntoo close to call\n");
     /* The virtual server has less downtime in many cases, but always misses the limit. */
     expect_is(
         "@ compare w/availability-group.json w/failover-pair.json w/virtual-server.json --years "
-        "2000 --width 300 | grep -o -e 'too close to call' -e 'Choose design .'",
-        0, "Choose design A\n");
+        "2000 --width 300 | grep -o -e 'between .* too close to call' -e 'Choose design .'",
+        0, "between A and B is too close to call\n");
 }
 
 Test(one_answer, a_bare_amount_has_the_currency_of_the_others)

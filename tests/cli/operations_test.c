@@ -22,6 +22,7 @@ Test(operations, init_takes_the_edition_and_refuses_one_that_does_not_fit)
               0, "Standard\n");
     expect_says(XPROTECT "--sql-edition express", 2, "Express can't be clustered");
     expect_says(XPROTECT "--sql-edition standard --sql availability-group", 2, "one database");
+    expect_says(XPROTECT "--sql-edition web", 2, "expected express, standard or enterprise");
     expect_says(INIT "--sql-edition standard", 2, "generic has no SQL Server");
 }
 

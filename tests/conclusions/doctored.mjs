@@ -147,7 +147,8 @@ export const DOCTORS = {
     restoreCountsInYears: ofEach(/ weak-points slow-restore/, 'failures', ({ outages }) => {
         outages.forEach((/** @type {Json} */ outage) => { outage.downtimePerYear_us = 0; });
     }),
-    restoreCountsInLimits: ofEach(/ weak-points slow-restore/, 'failures', failure => { failure.missed = false; }),
+    restoreCountsInLimits: ofEach(/ weak-points slow-restore/, 'failures',
+        failure => { failure.missed = false; }),
     runAdvisesSetting: of(/ run hiccup/, ({ recommendations }) => recommendations?.unshift({ purchases: 1 })),
     assessBuysNothing: of(/ assess hiccup/, ({ after }) => { after.price.purchases++; }),
     headlineHasTheChance: of(/ assess /, ({ summary }) => {

@@ -29,7 +29,9 @@ export const HICCUPS = [
         seconds: [45, 70, 100, 200],
         faults: () => ({ fault: 'FailStorage', repair: 'RepairStorage' }),
         failures: length => ({
-            Stall: { Do: [{ do: 'FailStorage' }], Undo: [{ do: 'RepairStorage' }], Every: '7d', Repair: length },
+            Stall: {
+                Do: [{ do: 'FailStorage' }], Undo: [{ do: 'RepairStorage' }], Every: '7d', Repair: length,
+            },
         }),
         settings: settingsOf(['PDORemovePeriod', 'MaxRequestHoldTime'], [120, 300]),
     },
@@ -37,8 +39,10 @@ export const HICCUPS = [
         name: 'a pause of a node',
         fits: isCluster,
         seconds: [25, 35, 50, 90],
-        faults: content => ({ fault: `Freeze ${content.Nodes[0].Name}`, repair: `Thaw ${content.Nodes[0].Name}` }),
+        faults: content =>
+            ({ fault: `Freeze ${content.Nodes[0].Name}`, repair: `Thaw ${content.Nodes[0].Name}` }),
         failures: length => ({ MachinePause: { Every: '7d', Repair: length } }),
-        settings: settingsOf(['SameSubnetThreshold', 'CrossSubnetThreshold', 'CrossSiteThreshold'], [40, 60, 120]),
+        settings: settingsOf(['SameSubnetThreshold', 'CrossSubnetThreshold', 'CrossSiteThreshold'],
+            [40, 60, 120]),
     },
 ];

@@ -93,6 +93,7 @@ export const CASES = {
     }, LOSE_N1),
     AG_REQUIRED: replicated({ [`${AG1}RequiredSynchronizedSecondariesToCommit`]: 1 },
         on('10m', 'PowerLoss', { node: 'N2' })),
+    AG_FAST: replicated({ 'SqlServer.Version': '2025' }, on('10m', 'HangInstance', { node: 'N1' })),
     AG_DB_FAILOVER: replicated({ [`${AG1}DbFailover`]: 0 }, on('10m', 'FailReplicaDisk', { node: 'N1' })),
     PAIR_ADDRESS: paired({ 'XProtect.Components[Smart Client OPS1].ManagementServer': 'MS1' }, LOSE_MS1),
     PAIR_FAILOVER: paired({ [`${PAIR}AutomaticFailover`]: 0 }, LOSE_MS1),
@@ -125,7 +126,7 @@ export const CASES = {
     SWITCH: made('two-node', {}, ...network('Public', '1h')),
     WATCHDOG: made('xprotect', {}, on('10m', 'HangService', { resource: 'Milestone XProtect Management Server' })),
     HYPERVISOR_HA: made('virtual-server', { 'Hypervisor.HighAvailability': false }, lose('HOST1')),
-    NODES_APART: made('hospital', { 'Nodes[N2].FaultDomain': 'HOST1' }, lose('HOST1')),
+    NODES_APART: made('airport', { 'Nodes[N2].FaultDomain': 'Room A' }, lose('Room A')),
     WITNESS_APART: library('infrastructure/airport-witness-in-room'),
     MIRROR_WITNESS_APART: made('airport', { 'Storage.Mirror.WitnessFaultDomain': 'Room A' }, lose('Room A')),
     STANDBY_ELSEWHERE: made('xprotect', {

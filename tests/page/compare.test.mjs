@@ -43,7 +43,7 @@ function failureOf({ id, group, title }, components, failures) {
         (group === PLANNED ? component.operations.includes(fault) : labelOf(component) === group) &&
         fault.title === title && (isInside(component) ||
             component.id === owner.parent ||
-            (component.parent === null && fault.action.node === owner.name)));
+            (component.parent === null && (fault.action.node ?? owner.name) === owner.name)));
     // The resource that stands for a role offers the role's work; the role is listed first.
     assert.ok(found.length === 1 || (group === PLANNED && found.length > 1), `the menu of ${id} has "${group}: ${title}"`);
     return found[0];

@@ -147,8 +147,9 @@ test('a failure of several steps is one event: it is repaired, moved and removed
         assert.deepEqual(await eventsIn(page), ['Site power failure', 'Site power failure: Repair']);
         await timeline(page).getByRole('button', { name: /^Site power failure: Repair, at / }).press('ArrowLeft');
         await timeline(page).getByRole('button', { name: /Repair, at 29:50/ }).waitFor();
-        assert.deepEqual(await timesOf(page), [...Array(6).fill('10m'), ...Array(6).fill('39m50s')]);
+        assert.deepEqual(await timesOf(page),
+            [...Array(7).fill('10m'), ...Array(6).fill('39m50s'), '45m30s']);
         await button(page, 'Remove: Site power failure: Repair').click();
         await button(page, 'Repair it after 30 min').waitFor();
-        assert.deepEqual(await timesOf(page), Array(6).fill('10m'));
+        assert.deepEqual(await timesOf(page), Array(7).fill('10m'));
     }));

@@ -179,7 +179,7 @@ Test(flaws, of_rooms_and_hosts_are_found_and_removed)
          {"Nodes[N2].FaultDomain=HOST1"},
          CS_WEAK_SINGLE,
          "Move node N2 to HOST2"},
-        {GUIDE, {NULL}, CS_WEAK_SINGLE, "Mirror the shared storage"},
+        {GUIDE, {NULL}, CS_WEAK_SINGLE, "Add a second storage controller"},
         {GUIDE, {NULL}, CS_WEAK_SINGLE, "Monitor the services"},
     };
     for (size_t i = 0; i < CS_LEN(flaws); i += SIZED(1, 3)) {

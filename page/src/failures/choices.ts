@@ -34,12 +34,12 @@ function hidden(cluster: Cluster, component: Component): readonly Component[] {
     return children.flatMap((one) => [one, ...hidden(cluster, one)]);
 }
 
-/** Processes that run on each node. */
+/** Processes that run on each node, with their faults on this node and those on all nodes. */
 function onNode(cluster: Cluster, node: Component): readonly Choices[] {
     return cluster.components
         .filter((one) => !isShown(one) && one.parent === null)
         .map(({ name, faults }) => ({
             title: name,
-            faults: faults.filter(({ steps }) => steps[0]?.action.node === node.name),
+            faults: faults.filter(({ steps }) => (steps[0]?.action.node ?? node.name) === node.name),
         }));
 }

@@ -89,7 +89,7 @@ function beginsAt(all: readonly Timed[], first: number, steps: readonly Step[] =
     );
 }
 
-/** The event that begins at the action `first`: the one with the most steps. */
+/** The event that begins at the action `first`: the one with the most steps, then members. */
 function describe(all: readonly Timed[], first: number, cluster: Cluster) {
     const listed = cluster.components.flatMap((component) => [
         ...component.operations.map((fault) => ({ component, fault, kind: 'work' as const })),
@@ -113,7 +113,11 @@ function describe(all: readonly Timed[], first: number, cluster: Cluster) {
         all.some((_, other) => beginsAt(all, other, fault.steps)),
     );
     const candidates = [...begun, ...happened, ...ended.filter(({ count }) => count === 1)];
-    return candidates.sort((one, other) => other.count - one.count)[0];
+    const detail = ({ kind, fault }: Described) =>
+        kind === 'repair' ? 0 : Object.keys(fault?.steps[0]?.action ?? {}).length;
+    const order = (one: (typeof candidates)[number], other: (typeof candidates)[number]) =>
+        other.count - one.count || detail(other) - detail(one);
+    return candidates.sort(order)[0];
 }
 
 function grouped(all: readonly Timed[], cluster: Cluster): readonly Omit<Event, 'at'>[] {

@@ -141,7 +141,8 @@ static int check_changes(struct evidence *evidence, const cJSON *row, const cJSO
         const cJSON *change = with_id(member(evidence->json, "changes"), id->valuestring);
         require(evidence, is(text_in(change, "excluded"), ""), "changes: %s is excluded",
                 id->valuestring);
-        require(evidence, strstr(text_in(row, "title"), text_in(change, "title")) != NULL,
+        /* After "and", its first letter is no capital. */
+        require(evidence, strstr(text_in(row, "title"), text_in(change, "title") + 1) != NULL,
                 "changes: %s is not named", id->valuestring);
         *cents += number_in(member(change, "price"), "cents");
     }

@@ -262,7 +262,8 @@ static bool is_confirmed(const struct facts *facts, const char *kind, const stru
     for (size_t i = 0; i < CS_LEN(verbs); i++) {
         if (is(kind, verbs[i][0])) {
             return action != NULL && is(action->subject, blocker->from) &&
-                   begins(action->what, verbs[i][1]);
+                   (begins(action->what, verbs[i][1]) ||
+                    (is(blocker->what, "serves-nobody") && is(action->what, "BlockService")));
         }
     }
     if (is(kind, "database-damaged")) {

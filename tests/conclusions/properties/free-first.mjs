@@ -74,7 +74,8 @@ function assessBuysNothing(sample, expect) {
         const limit = reachableBySetting(design, hiccup.settings,
             it => worstOf(it.campaign(YEARS), name, service => service.downtimeYear_us.value));
         if (limit > 0) {
-            const result = design.ask('assess', '--years', `${YEARS}`, '--jobs', '1', '--forbid', 'architecture',
+            const result = design.ask('assess', '--years', `${YEARS}`, '--jobs', '1',
+                '--forbid', 'architecture',
                 '--target', `${name}=${(100 - 100 * limit / YEAR_US).toFixed(4)}%`);
             expect(result.after.givenTargets[0].result === 'met' && result.after.price.purchases === 0,
                 `a setting outlasts ${hiccup.name}, but the answer is: ${result.summary.headline}`, result);
