@@ -269,9 +269,12 @@ bool cs_propose_tolerance(const struct cs_evidence *e, int place, struct cs_cand
                          .step = 5 * CS_SECOND,
                          .outlasts = stops_heartbeats};
     for (const struct route *route = routes; route < routes + CS_LEN(routes); route++) {
+        if (!cs_property_applies(design, route->threshold) ||
+            design->props[route->delay].value == CS_ABSENT) {
+            continue;
+        }
         const cs_time delay = design->props[route->delay].value * 1000;
-        if (cs_property_applies(design, route->threshold) &&
-            delay * design->props[route->threshold].value < it.now) {
+        if (delay * design->props[route->threshold].value < it.now) {
             it.now = delay * design->props[route->threshold].value;
             it.usual = delay * cs_props[route->threshold].defaults[design->windows];
             it.longest = delay * cs_props[route->threshold].most;
