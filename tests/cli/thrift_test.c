@@ -146,8 +146,8 @@ Test(thrift, a_physical_draft_does_not_lose_for_lack_of_hosts)
 Test(thrift, nothing_is_bought_that_a_cheaper_combination_beats)
 {
     expect_is(BOTH_NODES_IN_ROOM_A
-              "@ assess d.json --years 20 --forbid architecture --target 'Log in=99.9%' --target "
-              "'Log in=5m, software 30d' --target Recording=5m --price node=6000 "
+              "@ assess d.json --years 20 --forbid architecture --target "
+              "'Log in=99.9%, 5m, room 5m, software 30d' --target Recording=5m --price node=6000 "
               "--price sql-licence=28000 --price standby=7000 --price mirror=18000 --price "
               "witness=500 --report r.md --report r.json >o; jq -c "
               "'.after.changes | [index(\"node-place\") != null, index(\"node\")]' r.json",
