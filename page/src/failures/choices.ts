@@ -36,10 +36,11 @@ function hidden(cluster: Cluster, component: Component): readonly Component[] {
 
 /** Processes that run on each node, with their faults on this node and those on all nodes. */
 function onNode(cluster: Cluster, node: Component): readonly Choices[] {
+    const isHere = ({ steps }: Fault) => (steps[0]?.action.node ?? node.name) === node.name;
     return cluster.components
         .filter((one) => !isShown(one) && one.parent === null)
         .map(({ name, faults }) => ({
             title: name,
-            faults: faults.filter(({ steps }) => (steps[0]?.action.node ?? node.name) === node.name),
+            faults: faults.filter(isHere),
         }));
 }
