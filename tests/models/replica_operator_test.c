@@ -173,6 +173,7 @@ Test(replica_operator, a_forced_failover_goes_to_the_first_replica_that_loses_le
         {THIRD SUSPENDED(1, "1h") SUSPENDED(2, "2h"), LOSE_N1 FORCE("20m"), 1},
         {THIRD SUSPENDED(1, "1h") SUSPENDED(2, "1h"), LOSE_N1 FORCE("20m"), 1},
         {THIRD SUSPENDED(1, "1h") SUSPENDED(2, "1h"), LOSE_N1 SWITCH("20m"), CS_NONE},
+        {"", ON("5m", "Remove-SqlAvailabilityReplica", "N2") LOSE_N1 FORCE("20m"), CS_NONE},
         /* N1 reverts what N2 never had (A33). */
         {SUSPENDED(1, "1h") ",'SqlServer.RevertTime':'1h'",
          FORCE("10m") ON("15m", "Resume-SqlAvailabilityDatabase", "N1") FORCE("20m"), 1},

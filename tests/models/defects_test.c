@@ -1,0 +1,145 @@
+/* What doesn't start, and what serves nobody: where such a fault is, and what ends it. */
+#include <criterion/criterion.h>
+
+#include "tests/models/support.h"
+
+/* JSON with apostrophes. Each action begins with a comma. */
+#define DO(at, verb, members) ",{'at':'" at "','do':'" verb "'" members "}"
+#define NODE(name)            ",'node':'" name "'"
+#define COMPUTER(name)        ",'computer':'" name "'"
+#define COMPONENT(name)       ",'component':'" name "'"
+#define RESOURCE(name)        ",'resource':'" name "'"
+#define APP                   RESOURCE("App Service")
+#define MONITORING            "'Monitoring':{'Action':'Restart','DetectionTime':'60s'}"
+
+static struct cs_arena *arena;
+
+static void begin(void)
+{
+    arena = cs_arena_new((size_t)1 << 29);
+}
+
+static void end(void)
+{
+    cs_arena_free(arena);
+}
+
+TestSuite(defects, .init = begin, .fini = end);
+
+static const struct cs_trace *run(const char *design, const char *changes, const char *actions)
+{
+    char *text = cs_arena_printf(
+        arena, "{'design':'designs/%s.json','until':'30m','changes':{%s},'actions':[%s]}", design,
+        changes, actions + 1);
+    for (char *at = text; *at != '\0'; at++) {
+        *at = (char)(*at == '\'' ? '"' : *at);
+    }
+    return cs_test_run(arena, cs_test_scenario(arena, text), NULL);
+}
+
+/* The first record of this kind that says so; NULL. */
+static const struct cs_record *first(const struct cs_trace *trace, enum cs_kind kind,
+                                     const char *what)
+{
+    for (size_t i = 0; i < trace->count; i++) {
+        if (trace->records[i].kind == kind && cs_same_text(trace->records[i].what, what)) {
+            return &trace->records[i];
+        }
+    }
+    return NULL;
+}
+
+Test(defects, a_repair_names_its_node_only_if_a_fault_is_left_elsewhere)
+{
+#define BREAK(node) DO("1m", "BreakService", APP NODE(node))
+    static const struct {
+        const char *actions, *node;
+        bool is_left;
+    } rows[] = {
+        {BREAK("N2"), "N2", false},
+        {BREAK("N2") BREAK("N1"), "N2", true},
+        {BREAK("N2") BREAK("N3"), "N2", true},
+        {BREAK("N2") DO("1m", "StallStop", APP), "N2", true},
+        {BREAK("N2") DO("1m", "HangService", APP), "N2", true},
+        {DO("1m", "HangService", APP), "N1", false},
+    };
+    for (size_t i = 0; i < CS_LEN(rows); i++) {
+        const char *actions = cs_arena_printf(arena, "%s" DO("2m", "RepairService", APP NODE("%s")),
+                                              rows[i].actions, rows[i].node);
+        const struct cs_record *repair = first(run("three-nodes", "", actions), CS_KIND_REPAIR,
+                                               "RepairService");
+        cr_assert_not_null(repair, "row %zu", i);
+        cr_expect_eq(repair->object != NULL, rows[i].is_left, "row %zu", i);
+    }
+}
+
+Test(defects, a_resource_that_serves_nobody_stays_online_and_does_no_work)
+{
+    const struct cs_trace *trace = run("three-nodes", "", DO("1m", "BlockService", APP));
+    const struct cs_record *work = first(trace, CS_KIND_WORK, "blocked");
+    cr_assert_not_null(work);
+    cr_expect_str_eq(work->to, "not working");
+    cr_expect_str_eq(cs_test_last_state(trace, "resource/App Service"), "Online");
+}
+
+Test(defects, nobody_can_log_in_if_the_management_server_or_its_iis_serves_nobody)
+{
+    static const char *const faults[] = {
+        DO("1m", "BlockService", COMPONENT("Management Server") NODE("Cluster1")),
+        DO("1m", "BlockService", COMPONENT("IIS") NODE("Cluster1"))};
+    static const char *const copies[] = {"component/Management Server on Cluster1",
+                                         "component/API Gateway on Cluster1"};
+    for (size_t i = 0; i < CS_LEN(faults); i++) {
+        const struct cs_trace *trace = run("xprotect", "", faults[i]);
+        cr_expect_str_eq(cs_test_at(trace, "client/Log in", 2 * CS_MINUTE), "not working");
+        cr_expect_str_eq(cs_test_last_state(trace, copies[i]), "Waiting");
+    }
+}
+
+Test(defects, monitoring_ends_a_service_only_while_it_serves_nobody)
+{
+#define BLOCK_SQL DO("1m", "BlockService", COMPUTER("SERVER"))
+    static const struct {
+        const char *design, *actions;
+        bool is_ended;
+    } rows[] = {
+        {"three-nodes", DO("1m", "BlockService", APP), true},
+        {"virtual-server", BLOCK_SQL, true},
+        {"virtual-server", BLOCK_SQL DO("90s", "RepairService", COMPUTER("SERVER")), false},
+    };
+    for (size_t i = 0; i < CS_LEN(rows); i++) {
+        const struct cs_record *kill = first(run(rows[i].design, MONITORING, rows[i].actions),
+                                             CS_KIND_FAULT, "KillService");
+        cr_expect_eq(kill != NULL, rows[i].is_ended, "row %zu", i);
+    }
+}
+
+Test(defects, a_node_of_a_pair_stops_if_sql_server_or_the_management_server_does_not_start)
+{
+#define LOSE_MS1 DO("2m", "PowerLoss", COMPUTER("MS1"))
+    static const char *const rows[] = {
+        DO("1m", "BreakService", COMPUTER("MS2")) LOSE_MS1,
+        DO("1m", "BreakService", COMPONENT("Management Server") COMPUTER("MS2")) LOSE_MS1,
+        DO("1m", "BreakService", COMPUTER("MS2") ",'untilRestart':true") LOSE_MS1};
+    for (size_t i = 0; i < CS_LEN(rows); i++) {
+        const struct cs_trace *trace = run("failover-pair", "", rows[i]);
+        cr_expect_not_null(first(trace, CS_KIND_DETECT, "start failure"), "row %zu", i);
+        cr_expect_eq(first(trace, CS_KIND_REPAIR, "RepairService") != NULL, i == 2, "row %zu", i);
+    }
+}
+
+Test(defects, an_action_can_wait_until_a_component_serves_nobody)
+{
+    static const char *const components[] = {"API Gateway", "Log Server"};
+    for (size_t i = 0; i < CS_LEN(components); i++) {
+        const char *actions = cs_arena_printf(
+            arena,
+            DO("5m", "BlockService", COMPONENT("%s")) ",{'when':{'component':'%s','is':'not "
+                                                      "working'},'do':'Freeze','node':'Cluster2'}",
+            components[i], components[i]);
+        const struct cs_record *action = first(run("xprotect", "", actions), CS_KIND_ACTION,
+                                               "Freeze");
+        cr_assert_not_null(action, "%s", components[i]);
+        cr_expect_eq(action->t_us, 5 * CS_MINUTE, "%s", components[i]);
+    }
+}
