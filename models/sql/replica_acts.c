@@ -327,16 +327,15 @@ static struct cs_outcome alter_replicas(struct cs_world *w, const struct cs_acti
  * joined database is no longer one (A68). */
 static bool can_be_forced(const struct cs_world *w, int g, int k)
 {
-    bool has_databases = false, has_joined = false;
+    bool has_joined = false;
     CS_EACH_DATABASE(d, w, g)
     {
         if (cs_replica_database(w, d, k)->state == CS_SYNC_REVERTING) {
             return false;
         }
-        has_databases = true;
         has_joined |= !cs_replica_database(w, d, k)->is_removed;
     }
-    return has_joined || !has_databases;
+    return has_joined;
 }
 
 static struct cs_outcome check_target(const struct cs_world *w, const struct cs_action_spec *action,

@@ -1,6 +1,11 @@
 /* What doesn't start, and what serves nobody: where such a fault is, and what ends it. */
 #include <criterion/criterion.h>
 
+#include "models/actions/actions.h"
+#include "models/declare.h"
+#include "models/world.h"
+#include "models/xprotect/clients.h"
+#include "models/xprotect/components.h"
 #include "tests/models/support.h"
 
 /* JSON with apostrophes. Each action begins with a comma. */
@@ -24,9 +29,8 @@ static void end(void)
     cs_arena_free(arena);
 }
 
-TestSuite(defects, .init = begin, .fini = end);
-
-static const struct cs_trace *run(const char *design, const char *changes, const char *actions)
+static const struct cs_scenario *scenario_of(const char *design, const char *changes,
+                                             const char *actions)
 {
     char *text = cs_arena_printf(
         arena, "{'design':'designs/%s.json','until':'30m','changes':{%s},'actions':[%s]}", design,
@@ -34,7 +38,12 @@ static const struct cs_trace *run(const char *design, const char *changes, const
     for (char *at = text; *at != '\0'; at++) {
         *at = (char)(*at == '\'' ? '"' : *at);
     }
-    return cs_test_run(arena, cs_test_scenario(arena, text), NULL);
+    return cs_test_scenario(arena, text);
+}
+
+static const struct cs_trace *run(const char *design, const char *changes, const char *actions)
+{
+    return cs_test_run(arena, scenario_of(design, changes, actions), NULL);
 }
 
 /* The first record of this kind that says so; NULL. */
@@ -49,7 +58,7 @@ static const struct cs_record *first(const struct cs_trace *trace, enum cs_kind 
     return NULL;
 }
 
-Test(defects, a_repair_names_its_node_only_if_a_fault_is_left_elsewhere)
+Test(defects, a_repair_names_its_node_only_if_a_fault_is_left_elsewhere, .init = begin, .fini = end)
 {
 #define BREAK(node) DO("1m", "BreakService", APP NODE(node))
     static const struct {
@@ -73,7 +82,8 @@ Test(defects, a_repair_names_its_node_only_if_a_fault_is_left_elsewhere)
     }
 }
 
-Test(defects, a_resource_that_serves_nobody_stays_online_and_does_no_work)
+Test(defects, a_resource_that_serves_nobody_stays_online_and_does_no_work, .init = begin,
+     .fini = end)
 {
     const struct cs_trace *trace = run("three-nodes", "", DO("1m", "BlockService", APP));
     const struct cs_record *work = first(trace, CS_KIND_WORK, "blocked");
@@ -82,7 +92,8 @@ Test(defects, a_resource_that_serves_nobody_stays_online_and_does_no_work)
     cr_expect_str_eq(cs_test_last_state(trace, "resource/App Service"), "Online");
 }
 
-Test(defects, nobody_can_log_in_if_the_management_server_or_its_iis_serves_nobody)
+Test(defects, nobody_can_log_in_if_the_management_server_or_its_iis_serves_nobody, .init = begin,
+     .fini = end)
 {
     static const char *const faults[] = {
         DO("1m", "BlockService", COMPONENT("Management Server") NODE("Cluster1")),
@@ -96,7 +107,7 @@ Test(defects, nobody_can_log_in_if_the_management_server_or_its_iis_serves_nobod
     }
 }
 
-Test(defects, monitoring_ends_a_service_only_while_it_serves_nobody)
+Test(defects, monitoring_ends_a_service_only_while_it_serves_nobody, .init = begin, .fini = end)
 {
 #define BLOCK_SQL DO("1m", "BlockService", COMPUTER("SERVER"))
     static const struct {
@@ -105,6 +116,8 @@ Test(defects, monitoring_ends_a_service_only_while_it_serves_nobody)
     } rows[] = {
         {"three-nodes", DO("1m", "BlockService", APP), true},
         {"virtual-server", BLOCK_SQL, true},
+        {"failover-pair",
+         DO("1m", "BlockService", COMPUTER("MS2")) DO("2m", "PowerLoss", COMPUTER("MS1")), true},
         {"virtual-server", BLOCK_SQL DO("90s", "RepairService", COMPUTER("SERVER")), false},
     };
     for (size_t i = 0; i < CS_LEN(rows); i++) {
@@ -114,7 +127,8 @@ Test(defects, monitoring_ends_a_service_only_while_it_serves_nobody)
     }
 }
 
-Test(defects, a_node_of_a_pair_stops_if_sql_server_or_the_management_server_does_not_start)
+Test(defects, a_node_of_a_pair_stops_if_sql_server_or_the_management_server_does_not_start,
+     .init = begin, .fini = end)
 {
 #define LOSE_MS1 DO("2m", "PowerLoss", COMPUTER("MS1"))
     static const char *const rows[] = {
@@ -128,18 +142,25 @@ Test(defects, a_node_of_a_pair_stops_if_sql_server_or_the_management_server_does
     }
 }
 
-Test(defects, an_action_can_wait_until_a_component_serves_nobody)
+Test(defects, a_component_that_serves_nobody_is_reported_so, .init = begin, .fini = end)
 {
-    static const char *const components[] = {"API Gateway", "Log Server"};
-    for (size_t i = 0; i < CS_LEN(components); i++) {
-        const char *actions = cs_arena_printf(
-            arena,
-            DO("5m", "BlockService", COMPONENT("%s")) ",{'when':{'component':'%s','is':'not "
-                                                      "working'},'do':'Freeze','node':'Cluster2'}",
-            components[i], components[i]);
-        const struct cs_record *action = first(run("xprotect", "", actions), CS_KIND_ACTION,
-                                               "Freeze");
-        cr_assert_not_null(action, "%s", components[i]);
-        cr_expect_eq(action->t_us, 5 * CS_MINUTE, "%s", components[i]);
+    static const char *const names[] = {"API Gateway", "Log Server", "Management Server"};
+    static const enum cs_component_id types[] = {CS_C_API_GATEWAY, CS_C_LOG_SERVER};
+    cs_models_prepare();
+    for (size_t i = 0; i < CS_LEN(names); i++) {
+        const char *actions = cs_arena_printf(arena, DO("5m", "BlockService", COMPONENT("%s")),
+                                              names[i]);
+        struct cs_world *w = cs_world_new(arena, scenario_of("xprotect", "", actions));
+        w->horizon = w->scenario->until;
+        cs_world_reset(w, 1, 0);
+        cs_declare_scenario(w, 1, NULL);
+        cs_declare_states(w);
+        cs_actions_place(w);
+        cs_test_go_on(w, 6 * CS_MINUTE);
+        for (size_t k = 0; k < CS_LEN(types); k++) {
+            const bool serves = i < CS_LEN(types) ? k != i : types[k] == CS_C_LOG_SERVER;
+            cr_expect_eq(cs_component_serves(w, cs_component_of_type(w, types[k])), serves,
+                         "%s, with %s blocked", names[k], names[i]);
+        }
     }
 }

@@ -28,6 +28,7 @@
 #define TO(at, verb, members) ",{'at':'" at "','do':'" verb "','group':'SQL Server'" members "}"
 #define SWITCH(at)            TO(at, "Switch-SqlAvailabilityGroup", "")
 #define FORCE(at)             TO(at, "Switch-SqlAvailabilityGroup", ",'allowDataLoss':true")
+#define FORCE_TO_N2           TO("20m", "Switch-SqlAvailabilityGroup", ",'allowDataLoss':true,'to':'N2'")
 #define LOSE_N1               ON("10m", "PowerLoss", "N1")
 #define NODE(name)                                                                                 \
     ",'Nodes[+]':{'Name':'" name "'},'Networks[Public].Interfaces[+]':{'Node':'" name "'}"
@@ -149,6 +150,7 @@ Test(replica_operator, has_a_task_only_where_it_helps_and_is_allowed, .init = be
         {WITHOUT(2), LOSE_N1, NONE},
         /* Half of 1,000 MB lasts 17 min. */
         {SETTING("LogSpaceMB", "1000"), ON("10m", "PowerLoss", "N2"), CS_TASK_REMOVE_REPLICA},
+        {SETTING("LogSpaceMB", "1000"), ON("766s", "PowerLoss", "N2"), CS_TASK_REMOVE_REPLICA},
         {SETTING("LogSpaceMB", "1000"), ON("15m", "PowerLoss", "N2"), NONE},
         {SETTING("LogSpaceMB", "1000"), ON("10m", "FailReplicaDisk", "N2"), CS_TASK_REMOVE_REPLICA},
         {REQUIRED("1"), ON("10m", "PowerLoss", "N2"), CS_TASK_LOWER_REQUIRED},
@@ -173,7 +175,7 @@ Test(replica_operator, a_forced_failover_goes_to_the_first_replica_that_loses_le
         {THIRD SUSPENDED(1, "1h") SUSPENDED(2, "2h"), LOSE_N1 FORCE("20m"), 1},
         {THIRD SUSPENDED(1, "1h") SUSPENDED(2, "1h"), LOSE_N1 FORCE("20m"), 1},
         {THIRD SUSPENDED(1, "1h") SUSPENDED(2, "1h"), LOSE_N1 SWITCH("20m"), CS_NONE},
-        {"", ON("5m", "Remove-SqlAvailabilityReplica", "N2") LOSE_N1 FORCE("20m"), CS_NONE},
+        {"", ON("5m", "Remove-SqlAvailabilityReplica", "N2") LOSE_N1 FORCE_TO_N2, CS_NONE},
         /* N1 reverts what N2 never had (A33). */
         {SUSPENDED(1, "1h") ",'SqlServer.RevertTime':'1h'",
          FORCE("10m") ON("15m", "Resume-SqlAvailabilityDatabase", "N1") FORCE("20m"), 1},
@@ -326,4 +328,10 @@ Test(replica_operator, a_lag_that_cannot_shrink_is_steady, .init = begin, .fini 
                                             ON("10m", "Resume-SqlAvailabilityDatabase", "N2"));
         cr_expect_eq(cs_replica_database(w, 0, 1)->trend, CS_LAG_STEADY, "%zu", i);
     }
+}
+
+Test(replica_operator, a_removed_replica_refuses_a_forced_failover, .init = begin, .fini = end)
+{
+#define REMOVE_N2 ON("5m", "Remove-SqlAvailabilityReplica", "N2")
+    cr_expect_eq(world_at(30 * CS_MINUTE, "", REMOVE_N2 LOSE_N1 FORCE_TO_N2)->g->refused, 1);
 }
