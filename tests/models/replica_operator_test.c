@@ -27,8 +27,9 @@
 #define ON(at, verb, node)    ",{'at':'" at "','do':'" verb "','node':'" node "'}"
 #define TO(at, verb, members) ",{'at':'" at "','do':'" verb "','group':'SQL Server'" members "}"
 #define SWITCH(at)            TO(at, "Switch-SqlAvailabilityGroup", "")
-#define FORCE(at)             TO(at, "Switch-SqlAvailabilityGroup", ",'allowDataLoss':true")
-#define FORCE_TO_N2           TO("20m", "Switch-SqlAvailabilityGroup", ",'allowDataLoss':true,'to':'N2'")
+#define LOSSY                 ",'allowDataLoss':true"
+#define FORCE(at)             TO(at, "Switch-SqlAvailabilityGroup", LOSSY)
+#define FORCE_TO_N2           TO("20m", "Switch-SqlAvailabilityGroup", LOSSY ",'to':'N2'")
 #define LOSE_N1               ON("10m", "PowerLoss", "N1")
 #define NODE(name)                                                                                 \
     ",'Nodes[+]':{'Name':'" name "'},'Networks[Public].Interfaces[+]':{'Node':'" name "'}"
