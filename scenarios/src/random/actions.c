@@ -175,7 +175,8 @@ static unsigned put_flags(struct maker *m, const struct cs_verb *verb, const str
                             : chance(m, percent)          ? "\"Immediate\""
                             : chance(m, percent)          ? "\"Policy\""
                                                           : NULL;
-        if (value != NULL) {
+        /* Storage that has to start would put off what follows it until after the healing. */
+        if (value != NULL && !(m->healing && it->option == CS_O_POWER_LOSS)) {
             cs_text_printf(m->out, ", \"%s\": %s", it->name, value);
             put_already |= it->option;
         }
