@@ -182,7 +182,7 @@ static bool places_cameras(struct cs_arena *arena, const char *json)
 static int apply_table(const struct cs_args *args, const struct cs_first *first,
                        struct cs_recorders_job *table, struct cs_text *design)
 {
-    struct cs_change unknown[5] = {{"XProtect.Product", "null"}, {"XProtect.Version", "null"}};
+    struct cs_change unknown[4] = {{"XProtect.Product", "null"}, {"XProtect.Version", "null"}};
     size_t count = first->roles == CS_FIRST_XPROTECT ? 2 : 0;
     if (count > 0 && first->database != CS_FIRST_REPLICATED) { /* a group depends on both */
         unknown[count] = (struct cs_change){"SqlServer.Edition", "null"};
@@ -192,13 +192,6 @@ static int apply_table(const struct cs_args *args, const struct cs_first *first,
     }
     const struct cs_source *source = cs_source_of_bytes(args->arena, "", CS_SOURCE_DESIGN,
                                                         design->bytes, design->length, NULL);
-    const struct cs_design *draft = cs_source_design(args->arena, source, CS_NO_CHANGES, NULL);
-    if (!draft->lacks_cluster && !cs_args_has(args, "windows")) {
-        unknown[count++] = (struct cs_change){
-            "Cluster.WindowsServer",
-            cs_arena_printf(args->arena, "{\"value\":\"%s\",\"provenance\":\"assumed\"}",
-                            cs_windows_name(draft->windows))};
-    }
     const int status = cs_recorders_apply(args->arena, table, source,
                                           (struct cs_changes){unknown, count});
     design->length = 0;
@@ -389,11 +382,13 @@ static bool settle(const struct cs_args *args, const struct cs_question *questio
         return true;
     }
     for (;;) {
-        const char *answer = ask(args, question->question, cs_first_usual(question, first));
+        const char *usual = cs_first_usual(question, first);
+        const char *answer = ask(args, question->question, usual);
         if (answer == NULL) {
             return false;
         }
-        const char *wrong = cs_first_answer(args->arena, question, first, answer);
+        const bool is_enter = answer == usual; /* it states nothing */
+        const char *wrong = cs_first_answer(args->arena, question, first, is_enter ? NULL : answer);
         if (wrong == NULL) {
             return true;
         }

@@ -20,8 +20,8 @@ struct cs_report_wish {
 /* The heading of the options below, which all commands that write reports share. */
 #define CS_COVER_HEADING "Report content"
 
-/* The options that say what stands in a report. */
-#define CS_COVER_OPTIONS                                                                           \
+/* The options that say what stands in a report: those that mean the same for a suite, and all. */
+#define CS_SENDER_OPTIONS                                                                          \
     {"", NULL, CS_COVER_HEADING},                                                                  \
         {"title", "TEXT", "title (default: from the scenario or design)"},                         \
         {"customer", "TEXT", "customer's name"}, {"site", "TEXT", "location of the cluster"},      \
@@ -35,11 +35,14 @@ struct cs_report_wish {
         {"conclusion", "TEXT", "your conclusion"},                                                 \
         {"sections", "TITLES", "show only these sections, such as \"Design,Timeline\""},           \
         {"without", "TITLES", "omit these sections"},                                              \
-        {"full", NULL, "add the appendix; to an assessment, also the test plan"},                  \
         {"word-template", "FILE", "take styles, header and footer from this .docx file"},          \
         {"cover", "FILE", "JSON file with these settings (options override it)"},                  \
         {"paper", "SIZE", "paper size: a4 or letter (default: a4)"},                               \
-        {"language", "CODE", "language of the fixed texts (default: en)"},                         \
+    {                                                                                              \
+        "language", "CODE", "language of the fixed texts (default: en)"                            \
+    }
+#define CS_COVER_OPTIONS                                                                           \
+    CS_SENDER_OPTIONS, {"full", NULL, "add the appendix; to an assessment, also the test plan"},   \
     {                                                                                              \
         "keep", "FOLDER", "save the gnuplot scripts of the pictures"                               \
     }

@@ -8,8 +8,10 @@
 #include "cli/require_targets.h"
 #include "cli/run/first_run.h"
 #include "cli/run/pace.h"
+#include "cli/run/repetitions.h"
 #include "cli/warnings.h"
 #include "cli/workers.h"
+#include "reports/document/advice.h"
 #include "reports/document/spread.h"
 #include "reports/document/targets.h"
 #include "study/advice/advice.h"
@@ -27,19 +29,11 @@ static bool prints_range(const struct cs_args *args)
     return !to_stdout && (!cs_args_has(args, "quiet") || cs_args_has(args, "json"));
 }
 
-static void take_run(void *spread, size_t replication, const struct cs_story *story,
-                     const struct cs_judgement *judgement)
-{
-    const struct cs_report report = cs_report_make(story, judgement, NULL, "");
-    cs_spread_take(spread, replication, &report);
-}
-
 /* Repeats the run as often as was asked for, or as is usual. False after a message when Ctrl-C
  * came: *result is then of the runs that were made, if any. */
 static bool repeat(const struct cs_args *args, const struct cs_first_run *run,
                    const struct cs_judgement *judgement, const struct cs_spread **result)
 {
-    struct cs_arena *arena = run->trace->arena;
     bool is_needed = cs_args_has(args, "report") || cs_args_has(args, "require-targets");
     bool is_default = run->runs == 0 && (prints_range(args) || is_needed);
     size_t count = (size_t)(is_default ? cs_runs_default(cs_replication_records(run->trace))
@@ -47,24 +41,11 @@ static bool repeat(const struct cs_args *args, const struct cs_first_run *run,
     if (count < CS_RUNS_LEAST) {
         return true;
     }
-    const struct cs_report own = cs_report_make(cs_story_new(arena, run->trace), judgement, NULL,
-                                                "");
-    struct cs_spread *spread = cs_spread_new(arena, &own, count, run->command);
-    const struct cs_workers workers = cs_pool_workers((unsigned)run->threads);
-    const struct cs_repetition repetition = {.scenario = run->scenario,
-                                             .options = run->options,
-                                             .count = count,
-                                             .take = take_run,
-                                             .context = spread};
-    const struct cs_batch_end end = cs_repeat(&workers, &repetition);
+    const struct cs_batch_end end = cs_run_repeat(run, judgement, count, result);
     if (end.interrupted && is_default) {
         cs_say("interrupted");
     } else if (end.interrupted) {
         cs_say("interrupted: %zu of %zu runs were made", end.taken, count);
-    }
-    if (end.taken >= CS_RUNS_LEAST) {
-        cs_spread_close(spread, end.taken);
-        *result = spread;
     }
     return !end.interrupted;
 }
@@ -105,10 +86,16 @@ static int keep_trace(const struct cs_args *args, const struct cs_trace *trace)
 
 /* With --require-targets, a target that any repetition misses fails the run, as the summary says.
  */
-static void require_targets(struct cs_judgement *judgement, const struct cs_spread *spread)
+static void require_targets(struct cs_judgement *judgement, const struct cs_spread *spread,
+                            const struct cs_advice_list *advice)
 {
+    const struct cs_advice *procedure = cs_advised_procedure(&(struct cs_report){.advice = advice});
+    bool is_missed = cs_targets_are_missed_in(spread, judgement);
+    for (size_t i = 0; procedure != NULL && i < procedure->n_targets; i++) {
+        is_missed = is_missed || procedure->targets[i].misses > 0;
+    }
     cs_oracle_require_targets(judgement);
-    if (cs_targets_are_missed_in(spread, judgement)) {
+    if (is_missed) {
         judgement->exit_status = 1;
     }
 }
@@ -145,7 +132,7 @@ static int run_one(const struct cs_args *args, struct cs_arena *arena, const cha
     }
     bool requires = cs_args_has(args, "require-targets");
     if (requires) {
-        require_targets(judgement, spread);
+        require_targets(judgement, spread, options.advice);
     }
     options.spread = cs_args_has(args, "runs") || prints_range(args) || requires ? spread : NULL;
     int done = whole ? judgement->exit_status : CS_EXIT_INTERRUPTED;

@@ -11,6 +11,7 @@
 #include "cli/test/case.h"
 #include "cli/test/failed.h"
 #include "cli/test/output.h"
+#include "cli/test/report.h"
 #include "cli/test/watch.h"
 #include "cli/warnings.h"
 #include "models/run.h"
@@ -33,6 +34,7 @@ struct session {
     size_t window;
     size_t runs;             /* of each test case */
     const char *junit, *tap; /* files, or "-"; NULL: not wanted */
+    struct cs_report_wish wish;
     enum cs_detail detail;
     unsigned name_width; /* columns of the longest name of a test case */
     bool json, fail_fast;
@@ -208,8 +210,9 @@ static void run_all(struct session *session)
 /* --list goes with no option that is about results. */
 static bool refuse_with_list(const struct cs_args *args)
 {
-    static const char *const names[] = {"junit",  "tap",     "github", "update", "fail-fast",
-                                        "repeat", "verbose", "quiet",  "watch",  "times"};
+    static const char *const names[] = {"junit",     "tap",    "github",  "update",
+                                        "fail-fast", "repeat", "verbose", "quiet",
+                                        "watch",     "times",  "report"};
     for (size_t i = 0; i < CS_LEN(names) && cs_args_has(args, "list"); i++) {
         if (cs_args_has(args, names[i])) {
             (void)cs_usage_error(args, "--list runs no tests: remove --%s", names[i]);
@@ -222,7 +225,7 @@ static bool refuse_with_list(const struct cs_args *args)
 /* --watch prints one result after the other, and is for people. */
 static bool refuse_with_watch(const struct cs_args *args)
 {
-    static const char *const names[] = {"update", "github", "json"};
+    static const char *const names[] = {"update", "github", "json", "report"};
     static const char *const files[] = {"junit", "tap"};
     bool watches = cs_args_has(args, "watch");
     for (size_t i = 0; i < CS_LEN(names) && watches; i++) {
@@ -362,6 +365,12 @@ static bool would_destroy(const struct session *session)
             return true;
         }
     }
+    for (size_t i = 0; i < session->wish.n_files; i++) {
+        if (cs_plan_reads(&session->plan, session->wish.files[i]) != NULL) {
+            (void)cs_outputs_refuse("report", session->wish.files[i]);
+            return true;
+        }
+    }
     return false;
 }
 
@@ -494,6 +503,12 @@ static void put_all(struct session *session)
     if (cs_args_has(session->args, "github")) {
         session->files = cs_worse(session->files, cs_output_summary(suite));
     }
+    if (session->wish.n_files > 0 && !suite->interrupted) {
+        const struct cs_finished_suite done = {&session->plan, suite, &session->rules,
+                                               session->pool.threads};
+        session->files = cs_worse(session->files,
+                                  cs_suite_report_write(&session->wish, &done, &session->progress));
+    }
     suite->unwritten = session->files != CS_EXIT_HELD;
     suite->exit_status = cs_worse(suite->exit_status, session->files);
     put_summary(session);
@@ -534,7 +549,11 @@ static int test_files(const struct cs_args *args, bool *ran)
     struct session session = {.args = args, .progress = cs_progress_new()};
     struct cs_choice choice = {0};
     cs_time began = cs_os_real_time();
-    int status = read_options(&session, &choice) ? plan(&session, &choice) : CS_EXIT_USAGE;
+    int status = CS_EXIT_USAGE;
+    if (read_options(&session, &choice) &&
+        cs_sizing_wish_read(args, "report", CS_OF_SUITE, &session.wish, &status)) {
+        status = plan(&session, &choice);
+    }
     if (status == CS_EXIT_HELD && cs_args_has(args, "list")) {
         status = list(&session);
     } else if (status == CS_EXIT_HELD) {
@@ -588,6 +607,12 @@ static const struct cs_option options[] = {
     {"json", NULL, "print one JSON object per case, then one for the summary"},
     CS_WIDTH_OPTION,
     CS_HELP_OPTION,
+    CS_HEADING("Reports"),
+    {"report", "FILE",
+     "write the failover test report: .pdf, .docx, .html or .md; may be repeated"},
+    CS_SHORT_OPTION,
+    CS_SENDER_OPTIONS,
+    {"full", NULL, "give each test a page, also those that tell the same story"},
     CS_HEADING("Execution"),
     {"jobs", "N", "parallel cases (default: 0, one per processor)"},
     {"watch", NULL, "run again after each change of a file, until Ctrl-C"},
@@ -620,6 +645,8 @@ static const char *const examples[] = {
     "Correct failed cases: run them again whenever you save a file",
     "clustersim test scenarios/ --junit junit.xml",
     "Write a report for a build server",
+    "clustersim test tests/ --report failover.pdf",
+    "Write one document on all tests for a customer",
     "clustersim test scenarios/ --update",
     "Update the golden files after an intended change",
     "clustersim test --random 10000",

@@ -75,7 +75,8 @@ static void set_xprotect(struct cs_world *w)
     cs_set_text(w, cluster, "StartDate", cs_moment_text(w->scenario->starts_on, date),
                 CS_PROV_GIVEN, w->scenario->file);
     bool built_in = xprotect->account == CS_NONE;
-    set_given(w, cluster, "Product", xprotect->product);
+    cs_set_text(w, cluster, "Product", xprotect->product,
+                xprotect->assumes_product ? CS_PROV_ASSUMED : CS_PROV_GIVEN, w->design->file);
     cs_set_props(w, cluster, CS_SCOPE_XPROTECT, xprotect->props);
     set_given(w, cluster, "DataProtection",
               xprotect->protection == CS_PROTECTION_DPAPI ? "DPAPI" : "Certificate");

@@ -68,8 +68,8 @@ static void add_gaps(struct cs_arena *arena, struct cs_design_review *result,
         const struct cs_unknown *it = &cs_unknowns[k];
         for (int i = 0; i < CS_CHECKS; i++) {
             if (checks[i] != NULL && checks[i]->is_unchecked && review->needs[i] == it) {
-                result->gaps[result->n_gaps++] = (struct cs_design_gap){it->word, it->subject,
-                                                                        it->what_to_do};
+                result->gaps[result->n_gaps++] = (struct cs_design_gap){
+                    it->word, it->subject, it->what_to_do, it->question};
                 break;
             }
         }

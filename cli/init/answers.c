@@ -855,6 +855,7 @@ const char *cs_first_answer(struct cs_arena *arena, const struct cs_question *qu
 {
     const char *usual = cs_first_usual(question, first);
     bool is_usual = answer == NULL || (usual != NULL && strcmp(answer, usual) == 0);
+    first->states_windows |= answer != NULL && question->take == take_windows;
     answer = answer != NULL ? answer : usual;
     const char *wrong = answer == NULL ? NULL : question->take(arena, first, answer);
     if (wrong == NULL && !is_usual && question->option != NULL && question->take != take_fault) {

@@ -711,11 +711,37 @@ static void build(const struct cs_first *first, struct cs_edit *edit)
                   "RepairCrews");
 }
 
+/* Reports must not state as a fact what nobody has said. */
+static void mark_assumed(struct cs_edit *edit, const char *part, const char *member)
+{
+    cJSON *object = cs_json_member(edit->root, part);
+    const cJSON *value = object == NULL ? NULL : cs_json_member(object, member);
+    if (cJSON_IsString(value)) {
+        cs_edit_set(edit, object, "$:{'value':$,'provenance':'assumed'}", member,
+                    cs_arena_strdup(edit->arena, value->valuestring));
+    }
+}
+
+static void mark_defaults(const struct cs_first *first, struct cs_edit *edit)
+{
+    mark_assumed(edit, "XProtect", "Product");
+    if (!first->states_windows) {
+        mark_assumed(edit, "Cluster", "WindowsServer");
+    }
+    if (first->sql_version == NULL) {
+        mark_assumed(edit, "SqlServer", "Version");
+    }
+    if (first->sql_edition == NULL) {
+        mark_assumed(edit, "SqlServer", "Edition");
+    }
+}
+
 void cs_first_put_design(const struct cs_first *first, struct cs_text *out)
 {
     struct cs_edit edit;
     cs_edit_new(&edit, cs_arena_new(CS_MEMORY_MOST));
     build(first, &edit);
+    mark_defaults(first, &edit);
     for (const cJSON *it = edit.root->child; it != NULL; it = it->next) {
         cs_value_save(it, it->string, out);
     }

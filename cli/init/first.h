@@ -49,6 +49,7 @@ struct cs_first {
     bool complete;           /* XProtect with all components of the clustering guide */
     int database;            /* enum cs_first_database */
     bool pair;               /* the two nodes are no cluster, but run Management Server Failover */
+    bool states_windows;     /* somebody has named its version */
     const char *sql_version; /* NULL: one that runs on the version of Windows Server */
     const char *sql_edition; /* NULL: Enterprise, and nobody has said so */
     int domain_controllers;  /* 0: not described */

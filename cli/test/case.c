@@ -84,14 +84,20 @@ static void tell_mistakes(struct cs_running *run, const struct cs_diags *diags)
     cs_case_fail(run, CS_OUTCOME_ERROR, cs_diags_exit_status(diags));
 }
 
+struct cs_load_options cs_case_load_options(const struct cs_planned *planned,
+                                            const struct cs_case_rules *rules)
+{
+    return (struct cs_load_options){.sets = planned->sets,
+                                    .n_sets = planned->n_sets,
+                                    .rules = rules->rules,
+                                    .n_rules = rules->n_rules,
+                                    .regular = true};
+}
+
 static const struct cs_scenario *load(struct cs_running *run, struct cs_arena *arena,
                                       struct cs_diags *diags)
 {
-    struct cs_load_options options = {.sets = run->planned->sets,
-                                      .n_sets = run->planned->n_sets,
-                                      .rules = run->rules->rules,
-                                      .n_rules = run->rules->n_rules,
-                                      .regular = true};
+    const struct cs_load_options options = cs_case_load_options(run->planned, run->rules);
     cs_diags_init(diags, arena);
     return cs_scenario_load(arena, run->planned->file, &options, diags);
 }

@@ -4,6 +4,7 @@
 
 #include "cli/test/plan.h"
 #include "reports/suite/suite.h"
+#include "scenarios/src/reader/source.h"
 
 enum { CS_CASE_EVENTS = 1000000 }; /* --max-events unless it is given */
 
@@ -20,6 +21,10 @@ struct cs_case_rules {
     bool strict;         /* a test case with a warning fails */
     const char *options; /* these options as on the command line, each after a blank */
 };
+
+/* How the scenario of a test case is read. */
+struct cs_load_options cs_case_load_options(const struct cs_planned *planned,
+                                            const struct cs_case_rules *rules);
 
 /* Runs and evaluates the test case, and compares it with its golden file if there is one. *golden
  * is the new text of the golden file for the caller to write (cs_case_rules.update), else NULL. New

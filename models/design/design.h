@@ -206,6 +206,7 @@ struct cs_sql {
     const char *version;  /* "2016"; NULL when not given */
     enum cs_edition edition;
     bool has_edition; /* otherwise it is assumed */
+    bool assumes_version;
     int64_t port;
     /* Only the reader and models/sql/ use these two: others ask models/sql/hosting.h. */
     int resource; /* of type SQL Server: a failover cluster instance; CS_NONE */
@@ -273,6 +274,7 @@ struct cs_certificate {
 struct cs_xprotect {
     bool present;
     const char *product, *version; /* "XProtect Corporate", "2022 R1"; NULL when not given */
+    bool assumes_product;
     struct cs_setting *props;
     int account;          /* place in accounts; CS_NONE: NT AUTHORITY\NETWORK SERVICE */
     bool storage_access;  /* the account may use the shared storage */

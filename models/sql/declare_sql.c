@@ -32,7 +32,8 @@ void cs_set_sql(struct cs_world *w)
         const char *name = w->names.instances[i];
         cs_set_text(w, name, "Edition", cs_edition_name(sql->edition),
                     sql->has_edition ? CS_PROV_GIVEN : CS_PROV_ASSUMED, file);
-        cs_set_text(w, name, "Version", sql->version, CS_PROV_GIVEN, file);
+        cs_set_text(w, name, "Version", sql->version,
+                    sql->assumes_version ? CS_PROV_ASSUMED : CS_PROV_GIVEN, file);
         cs_set_unusual(w, name, "Port", sql->port, 1433, file);
     }
     cs_set_replicas(w);

@@ -161,10 +161,23 @@ static const char *say_overall(const struct cs_assessment_summary *summary,
 {
     const struct cs_document *words = summary->words;
     const char *types = row->n_types > 1 ? say_missed_types(words, row, side) : NULL;
-    const char *text = types == NULL ? row->results[side]
-                                     : CS_SAID(words, CS_T_ASSESS_MISSED_TYPES, {"failure", types},
-                                               {"value", row->values[side]});
-    return with_frequency(summary, row->goal, text, &row->standings[side]->all);
+    const struct cs_single_standing *all = &row->standings[side]->all;
+    if (types == NULL) {
+        return with_frequency(summary, row->goal, row->results[side], all);
+    }
+    const enum cs_fixed_text text = row->goal->kind != CS_GOAL_OUTAGE ? CS_T_ASSESS_MISSED_TYPES
+                                    : !all->lasts                     ? CS_T_ASSESS_MISSED_TAKES
+                                    : all->recovery == CS_RECOVERY_REPAIR
+                                        ? CS_T_ASSESS_MISSED_REPAIR
+                                    : all->recovery == CS_RECOVERY_MANUAL
+                                        ? CS_T_ASSESS_MISSED_MANUAL
+                                        : CS_T_ASSESS_MISSED_TYPES;
+    const char *missed = CS_SAID(words, text, {"failure", types}, {"value", row->values[side]});
+    return text == CS_T_ASSESS_MISSED_TYPES || all->misses <= 0
+               ? with_frequency(summary, row->goal, missed, all)
+               : cs_join(words, missed, " ",
+                         CS_SAID(words, CS_T_ASSESS_HAPPENS,
+                                 {"frequency", say_frequency(summary, row->goal, all->misses)}));
 }
 
 const char *cs_say_overall(const struct cs_assessment_summary *summary,

@@ -5,8 +5,13 @@
 void cs_assessment_add_verdict(const struct cs_assessment_layout *layout)
 {
     const struct cs_assessment_summary *summary = layout->summary;
-    cs_doc_headline(layout->document, CS_INK_BOLD, summary->headline,
-                    summary->sentence[0] == '\0' ? NULL : summary->sentence);
+    const char *sentence = summary->sentence[0] == '\0' ? NULL : summary->sentence;
+    if (layout->document->is_screen) {
+        cs_doc_headline(layout->document, CS_INK_BOLD, summary->headline, sentence);
+    } else { /* large letters have room for the state alone */
+        cs_doc_headline(layout->document, CS_INK_BOLD, summary->state,
+                        cs_join(summary->words, summary->answer, " ", sentence));
+    }
 }
 
 static void add_targets(const struct cs_assessment_layout *layout)

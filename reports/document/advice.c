@@ -77,3 +77,14 @@ bool cs_has_side_effects(const struct cs_advice *advice)
 {
     return advice->side_effects != NULL && !advice->side_effects->is_harmless;
 }
+
+const struct cs_advice *cs_advised_procedure(const struct cs_report *report)
+{
+    const struct cs_advice_list *advice = report->advice;
+    for (size_t i = 0; advice != NULL && i < advice->count; i++) {
+        if (advice->list[i].kind == CS_ADVICE_PROCEDURE) {
+            return &advice->list[i];
+        }
+    }
+    return NULL;
+}

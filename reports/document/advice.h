@@ -7,6 +7,7 @@
 struct cs_arena;
 struct cs_document;
 struct cs_language;
+struct cs_report;
 
 /* "EUR 6,000", "EUR 6,000 + 1 unpriced"; without an `amount` (NULL) "2 purchases" or "no purchase".
  * The texts are the arena's. */
@@ -17,6 +18,10 @@ const char *cs_advice_cost(struct cs_arena *arena, const struct cs_language *lan
                            const struct cs_advice *advice);
 const char *cs_advice_with_cost(struct cs_arena *arena, const struct cs_language *language,
                                 const char *title, const struct cs_advice *advice);
+
+/* The right way to use the Server Configurator, if that is what the report recommends; else NULL.
+ */
+const struct cs_advice *cs_advised_procedure(const struct cs_report *report);
 
 /* What the change does, and how many of the `missed` targets it meets. */
 const char *cs_doc_advice_effect(const struct cs_document *document, const struct cs_advice *advice,

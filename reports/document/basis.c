@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "reports/document/own_words.h"
 #include "reports/document/pages.h"
 #include "reports/document/sources.h"
 #include "vocabulary/software.h"
@@ -79,31 +78,6 @@ cs_time cs_doc_chosen(const struct cs_summary *summary)
     return is_most && basis.outage == summary->outage ? basis.chosen : 0;
 }
 
-/* "27 s documented, 1 min 33 s assumed": the shares that there are. */
-static const char *shares_of(const struct cs_document *document, const struct basis *basis)
-{
-    const struct {
-        cs_time span;
-        enum cs_fixed_text source;
-    } shares[] = {{basis->documented, CS_T_FIRST_DOCUMENTED},
-                  {basis->measured, CS_T_FIRST_MEASURED},
-                  {basis->assumed, CS_T_FIRST_ASSUMED},
-                  {basis->chosen, CS_T_LEAD_CHOSEN}};
-    struct cs_text text = {0};
-    for (size_t i = 0; i < CS_LEN(shares); i++) {
-        const char *source = cs_doc_fixed(document, shares[i].source);
-        if (shares[i].span ==
-            basis->documented + basis->measured + basis->assumed + basis->chosen) {
-            return FILLED(document, CS_T_LEAD_SHARE_ALL, {"source", source});
-        }
-        if (shares[i].span > 0) {
-            cs_text_printf(&text, "%s%s %s", text.length == 0 ? "" : ", ",
-                           cs_doc_minutes(document->arena, shares[i].span), source);
-        }
-    }
-    return cs_text_keep(document->arena, &text);
-}
-
 static const char *outage_text(const struct cs_document *document, const struct basis *basis)
 {
     return FILLED(
@@ -114,25 +88,28 @@ static const char *outage_text(const struct cs_document *document, const struct 
         {"span", cs_doc_minutes(document->arena, basis->outage->to - basis->outage->from)});
 }
 
-void cs_doc_simulated(struct cs_document *document, const struct cs_summary *summary)
+static const struct cs_phase *longest_assumed(const struct basis *basis)
+{
+    const struct cs_phase *longest = NULL;
+    for (size_t i = 0; basis->worst != NULL && i < basis->phases->count; i++) {
+        const struct cs_phase *it = &basis->phases->list[i];
+        if (is_assumed(it) &&
+            (longest == NULL || length_of(basis, it) > length_of(basis, longest))) {
+            longest = it;
+        }
+    }
+    return longest;
+}
+
+struct cs_outage_basis cs_outage_basis_of(const struct cs_summary *summary)
 {
     const struct basis basis = basis_of(summary);
-    if (basis.worst == NULL) {
-        return; /* the footer says that it is simulated */
-    }
-    const char *section = cs_doc_fixed(document, CS_T_LEAD_ASSUMPTIONS);
-    cs_doc_text(document, CS_INK_BOLD,
-                cs_doc_fixed(document, basis.measured > 0 && !document->report->story->is_real
-                                           ? CS_T_LEAD_SIMULATED_MEASURED
-                                           : CS_T_LEAD_SIMULATED));
-    bool refers = cs_doc_keeps(document, CS_T_LEAD_ASSUMPTIONS);
-    cs_doc_set_more(document,
-                    FILLED(document, refers ? CS_T_LEAD_BASIS : CS_T_LEAD_BASIS_ALONE,
-                           {"outage", outage_text(document, &basis)},
-                           {"shares", shares_of(document, &basis)}, {"section", section}));
-    if (refers) {
-        cs_doc_set_section(document, "matters", section);
-    }
+    const struct cs_phase *longest = longest_assumed(&basis);
+    return (struct cs_outage_basis){
+        basis.worst,      basis.worst == NULL ? NULL : basis.outage,
+        basis.assumed,    basis.chosen,
+        basis.documented, basis.measured,
+        longest,          longest == NULL ? 0 : length_of(&basis, longest)};
 }
 
 /* ---- Ranges ---- */
@@ -261,14 +238,7 @@ void cs_doc_largest_assumption(struct cs_document *document, const struct cs_sum
 {
     enum { LEAST_SHARE = 4 }; /* a quarter of the outage */
     const struct basis basis = basis_of(summary);
-    const struct cs_phase *largest = NULL;
-    for (size_t i = 0; basis.worst != NULL && i < basis.phases->count; i++) {
-        const struct cs_phase *it = &basis.phases->list[i];
-        if (is_assumed(it) &&
-            (largest == NULL || length_of(&basis, it) > length_of(&basis, largest))) {
-            largest = it;
-        }
-    }
+    const struct cs_phase *largest = longest_assumed(&basis);
     if (largest != NULL && length_of(&basis, largest) > 0 &&
         LEAST_SHARE * length_of(&basis, largest) >= basis.outage->to - basis.outage->from) {
         cs_doc_text(document, CS_INK_PLAIN,

@@ -3,7 +3,7 @@
 
 #include "reports/document/document.h"
 
-static const char *bind(struct cs_arena *arena, const char *text)
+const char *cs_with_bound_units(struct cs_arena *arena, const char *text)
 {
     if (text == NULL || strchr(text, ' ') == NULL) {
         return text;
@@ -25,8 +25,8 @@ void cs_bind_units(struct cs_document *document)
             if (block->words[j].is_command) {
                 continue;
             }
-            block->words[j].text = bind(document->arena, block->words[j].text);
-            block->words[j].more = bind(document->arena, block->words[j].more);
+            block->words[j].text = cs_with_bound_units(document->arena, block->words[j].text);
+            block->words[j].more = cs_with_bound_units(document->arena, block->words[j].more);
         }
     }
 }

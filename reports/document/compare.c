@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "reports/document/clock.h"
+#include "reports/document/lead/comparison.h"
 #include "reports/document/pages.h"
 #include "reports/document/settings.h"
 #include "reports/story/explain.h"
@@ -958,6 +959,13 @@ void cs_doc_comparison(struct cs_document *document)
 {
     size_t runs = document->report->n_others + 1;
     document->done = find_done(document, runs);
+    struct cs_compared_run *compared = CS_NEW_ARRAY(document->arena, struct cs_compared_run, runs);
+    for (size_t i = 0; i < runs; i++) {
+        compared[i] = (struct cs_compared_run){run_at(document->report, i), label_of(document, i),
+                                               document->done[i]};
+    }
+    const struct cs_served *longest = find_longest(document->report, runs);
+    cs_doc_comparison_lead(document, compared, runs, longest == NULL ? NULL : longest->told->id);
     cs_doc_section(document, "answer", CS_T_ANSWER);
     add_caveats(document, runs);
     add_headline(document, runs);

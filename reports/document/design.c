@@ -87,15 +87,9 @@ static const char *instances_of(const struct cs_document *document)
         if (!cs_is_part(told->id, CS_PT_INSTANCE)) {
             continue;
         }
-        const char *const words[] = {set_text(story, told->id, "Version"),
-                                     cs_stated_text(story, told->id, "Edition")};
-        cs_text_puts(&text, text.length == 0 ? "" : "; ");
-        for (size_t j = 0; j < CS_LEN(words); j++) {
-            cs_text_printf(&text, "%s%s", words[j] == NULL ? "" : words[j],
-                           words[j] == NULL ? ""
-                           : j == 0         ? " "
-                                            : ", ");
-        }
+        const char *version = cs_sql_server_text(story, told->id);
+        cs_text_printf(&text, "%s%s%s", text.length == 0 ? "" : "; ", version,
+                       version[0] == '\0' ? "" : ", ");
         const bool is_group = strstr(told->name, "(availability group)") != NULL;
         cs_text_printf(&text, "%s%s", is_group ? "" : "instance ", told->name);
         const char *before = ": ";
@@ -135,7 +129,7 @@ static void add_setting(struct cs_document *document)
     cs_doc_fact(document, CS_T_NETWORKS, names_of(document, "network"));
     cs_doc_fact(document, CS_T_DISKS, names_of(document, "disk"));
     cs_doc_fact(document, CS_T_SQL_SERVER, cs_doc_pair_sql(document, instances_of(document)));
-    cs_doc_fact(document, CS_T_VMS, set_text(story, story->cluster, "Product"));
+    cs_doc_fact(document, CS_T_VMS, cs_stated_text(story, story->cluster, "Product"));
     const struct cs_design_facts facts = cs_infrastructure_facts(story);
     for (size_t i = 0; i < facts.count; i++) {
         cs_doc_fact(document, facts.list[i].label, facts.list[i].text);

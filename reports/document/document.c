@@ -137,6 +137,15 @@ void cs_doc_part(struct cs_document *document, const char *title)
     add_text(document, CS_BLOCK_PART, CS_INK_PLAIN, title);
 }
 
+void cs_doc_chapter(struct cs_document *document, const char *id, const char *title)
+{
+    if (document->count > 0) {
+        cs_doc_part(document, "");
+    }
+    add_text(document, CS_BLOCK_CHAPTER, CS_INK_PLAIN, title);
+    document->blocks[document->count - 1].id = id;
+}
+
 static struct cs_words *last_words(struct cs_document *document)
 {
     CS_ASSERT(document->count > 0 && document->blocks[document->count - 1].n_words > 0);
@@ -148,12 +157,6 @@ void cs_doc_set_more(struct cs_document *document, const char *text)
 {
     last_words(document)->more = text == NULL ? NULL
                                               : cs_arena_text(document->arena, text, strlen(text));
-}
-
-void cs_doc_set_section(struct cs_document *document, const char *id, const char *title)
-{
-    last_words(document)->section = id;
-    last_words(document)->section_title = title;
 }
 
 void cs_doc_set_link(struct cs_document *document, const char *address)

@@ -97,7 +97,6 @@ struct cs_words {
     const char *more; /* what goes on behind it in a fainter ink, also behind a paragraph; NULL:
                          nothing */
     const char *link; /* the address of a page that it leads to; NULL: none */
-    const char *section, *section_title; /* the `id` of a section that `more` names; NULL: none */
     const struct cs_gauge *gauge; /* in a table; the text is for formats without pictures, but that
                                      of a bar. NULL: none */
 };
@@ -129,13 +128,15 @@ enum cs_picture {
     CS_PICTURE_PHASES,
     CS_PICTURE_SLIDE, /* the outages of the answer, as wide and high as a slide */
     CS_PICTURE_DESIGN,
-    CS_PICTURE_PHASES_BRIEF, /* the phases of the worst outage above the services' outages */
-    CS_PICTURE_DESIGN_BRIEF, /* the design in half the width, with what failed and took over */
+    CS_PICTURE_STORY,        /* faults, the important services, and where they run */
+    CS_PICTURE_DESIGN_BRIEF, /* the design with what failed and took over */
     CS_PICTURE_OWN           /* the block has a function that draws it */
 };
 
 enum cs_block_kind {
     CS_BLOCK_PART,     /* begins on a new page of paper; `words` is its title, "" for none */
+    CS_BLOCK_CHAPTER,  /* a small title above a headline, which stands for its sections in the
+                          contents; `id` is its name in links. It follows a part, or begins one */
     CS_BLOCK_HEADLINE, /* the verdict on the whole, with a sentence below it as its `more`; stands
                           before the first section */
     CS_BLOCK_SECTION, /* a heading of the first level: `id` is its name in links, `words` its title,
@@ -228,6 +229,9 @@ const char *cs_doc_fixed(const struct cs_document *document, enum cs_fixed_text 
 /* The next part, on a new page of paper. "": without a title. */
 void cs_doc_part(struct cs_document *document, const char *title);
 
+/* Begins a part that always has a page of its own, with a small title for the next headline. */
+void cs_doc_chapter(struct cs_document *document, const char *id, const char *title);
+
 /* The verdict in a few words, and a sentence below it (NULL: none). */
 void cs_doc_headline(struct cs_document *document, enum cs_ink ink, const char *text,
                      const char *sentence);
@@ -255,7 +259,6 @@ void cs_doc_set_link(struct cs_document *document, const char *address);
 
 /* What stands behind the words that were added last names a section of the report by its title,
  * which leads there on a screen. */
-void cs_doc_set_section(struct cs_document *document, const char *id, const char *title);
 
 /* The cell that was added last has a picture. */
 void cs_doc_set_gauge(struct cs_document *document, const struct cs_gauge *gauge);
@@ -429,6 +432,7 @@ enum { CS_DOC_MOST_LINES = 1500 };
 /* Keeps durations such as "3 h 53 min" on one line, by blanks at which no line ends; turns those of
  * a text, from the byte `from` on, into plain ones again. */
 void cs_bind_units(struct cs_document *document);
+const char *cs_with_bound_units(struct cs_arena *arena, const char *text); /* may be NULL */
 void cs_unbind_units(struct cs_text *text, size_t from);
 
 #endif

@@ -121,11 +121,7 @@ static const char *database_text(const struct cs_document *document)
     for (size_t i = 0; i < story->n_told; i++) {
         const char *id = story->told[i].id;
         if (cs_is_part(id, CS_PT_INSTANCE)) {
-            const char *release = set_text(story, id, "Version");
-            const char *edition = cs_stated_text(story, id, "Edition");
-            const char *version = cs_arena_printf(document->arena, "%s%s%s", release,
-                                                  release[0] == '\0' ? "" : " ",
-                                                  edition == NULL ? "" : edition);
+            const char *version = cs_sql_server_text(story, id);
             return FILLED(document, CS_T_LEAD_DATABASES, {"version", version},
                           {"count", cs_doc_number(document, databases)});
         }
@@ -185,7 +181,8 @@ void cs_doc_glance(struct cs_document *document)
     add(document, cs_doc_fixed(document, CS_T_SQL_SERVER),
         cs_doc_pair_sql(document, database_text(document)));
     add(document, cs_doc_fixed(document, CS_T_REPLICAS), replicas_text(document));
-    add(document, cs_doc_fixed(document, CS_T_VMS), set_text(story, story->cluster, "Product"));
+    add(document, cs_doc_fixed(document, CS_T_VMS),
+        cs_stated_text(story, story->cluster, "Product"));
     add(document, cs_doc_fixed(document, CS_T_LEAD_RECORDING), names_of(document, is_recorder));
     if (cs_count_components(story, "Failover Recording Server") == 1) { /* more are a pool */
         add(document, cs_doc_fixed(document, CS_T_POOL_GLANCE), names_of(document, is_standby));

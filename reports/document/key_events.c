@@ -855,7 +855,10 @@ static struct cs_key_event step_of(const struct teller *teller, size_t first)
         .detail = "",
         .repetitions = "",
         .is_shared = item->together,
-        .is_minor = item->kind == CS_EVENT_STILL_OUT || /* the table of services has them */
+        /* If the headline has an outage that lasts, the table of services has the others. */
+        .is_minor = (item->kind == CS_EVENT_STILL_OUT &&
+                     (teller->services->lead == NULL ||
+                      cs_doc_is_still_out(teller->services->lead))) ||
                     (item->kind == CS_EVENT_NODE && teller->story->pair == NULL)};
     for (size_t i = first; event.count < item->times; i++) {
         if (teller->items[i].group == first) {

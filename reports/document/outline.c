@@ -5,7 +5,7 @@
  * its first section. */
 struct cs_outline cs_outline_of(const struct cs_document *document)
 {
-    struct cs_outline outline = {.contents = SIZE_MAX};
+    struct cs_outline outline = {.listed = CS_BLOCK_SECTION, .contents = SIZE_MAX};
     size_t first_part = SIZE_MAX;
     size_t last_part = 0;
     size_t second_section = SIZE_MAX;
@@ -13,6 +13,7 @@ struct cs_outline cs_outline_of(const struct cs_document *document)
     for (size_t i = 0; i < document->count; i++) {
         enum cs_block_kind kind = document->blocks[i].kind;
         outline.has_headline = outline.has_headline || kind == CS_BLOCK_HEADLINE;
+        outline.listed = kind == CS_BLOCK_CHAPTER ? kind : outline.listed;
         first_part = kind == CS_BLOCK_PART && first_part == SIZE_MAX ? i : first_part;
         last_part = kind == CS_BLOCK_PART ? i : last_part;
         sections += kind == CS_BLOCK_SECTION;
@@ -20,15 +21,18 @@ struct cs_outline cs_outline_of(const struct cs_document *document)
     }
     CS_ASSERT(!document->has_title_page || first_part != SIZE_MAX);
     outline.body = document->has_title_page ? first_part : 0;
-    const bool has_appendix = cs_has_appendix(document->cover);
-    outline.brief_end = has_appendix || document->has_title_page ? last_part : document->count;
+    const bool has_chapters = outline.listed == CS_BLOCK_CHAPTER;
+    const bool has_appendix = cs_has_appendix(document->cover) && !has_chapters;
+    outline.brief_end = has_appendix || (document->has_title_page && !has_chapters)
+                            ? last_part
+                            : document->count;
     size_t contents = document->has_title_page ? outline.body
                       : !has_appendix          ? SIZE_MAX
                       : last_part > 0          ? last_part
                                                : second_section;
     sections = 0;
     for (size_t i = contents; i < document->count; i++) {
-        sections += document->blocks[i].kind == CS_BLOCK_SECTION;
+        sections += document->blocks[i].kind == outline.listed;
     }
     outline.contents = sections > 1 ? contents : SIZE_MAX;
     return outline;

@@ -7,7 +7,8 @@
 
 struct cs_outline {
     bool has_headline;
-    size_t body; /* the part that follows the title page; 0: there is no title page */
+    enum cs_block_kind listed; /* in the contents: chapters if it has any, else sections */
+    size_t body;               /* the part that follows the title page; 0: there is no title page */
     /* The blocks from `body` up to here are the summary, which is set closer than the rest. */
     size_t brief_end;
     /* The contents stand before this block, but below the title of a part that follows no title

@@ -182,7 +182,8 @@ static void choose_sections(struct cs_document *document)
         const struct cs_block block = document->blocks[i];
         if (block.kind == CS_BLOCK_SECTION) {
             is_kept = is_wanted(document->cover, block.words[0].text);
-        } else if (block.kind == CS_BLOCK_PART || block.kind == CS_BLOCK_HEADLINE) {
+        } else if (block.kind == CS_BLOCK_PART || block.kind == CS_BLOCK_CHAPTER ||
+                   block.kind == CS_BLOCK_HEADLINE) {
             is_kept = true;
         }
         if (block.kind == CS_BLOCK_PART) {

@@ -1,5 +1,4 @@
-/* The first page: the verdict, who was affected and for how long, and what to do. The second: what
- * happened, and what the result rests on. */
+/* The pages behind that of the run: what happened, and what the result rests on. */
 #include "reports/document/pages.h"
 
 #include <inttypes.h>
@@ -8,32 +7,11 @@
 #include "outcome/index.h"
 #include "outcome/lookup.h"
 #include "reports/document/advice.h"
+#include "reports/document/lead/page.h"
 #include "reports/story/infrastructure.h"
 
 #define FILLED(document, text, ...)                                                                \
     CS_FILLED((document)->arena, (document)->cover->language, (text), __VA_ARGS__)
-
-/* ---- The first page ---- */
-
-static void add_services(struct cs_document *document, const struct cs_summary *summary)
-{
-    const struct cs_summary_services *services = &summary->services;
-    bool people = services->kind == CS_SERVED_CLIENT;
-    cs_doc_section_named(
-        document, "answer",
-        services->targets->count > 0
-            ? summary->verdict
-            : cs_doc_fixed(document, people ? CS_T_SERVICES_AFFECTED : CS_T_LEAD_ROLES));
-    if (services->n_rows == 0) {
-        cs_doc_text(document, CS_INK_PLAIN,
-                    cs_doc_fixed(document, people ? CS_T_FIRST_NOBODY : CS_T_FIRST_NO_ROLE));
-    } else {
-        cs_doc_set_more(document, cs_doc_fixed(document, services->targets->count > 0
-                                                             ? CS_T_LEAD_DOWNTIME_TARGETS
-                                                             : CS_T_LEAD_DOWNTIME));
-    }
-    cs_doc_services(document, summary, 0);
-}
 
 const char *cs_doc_advice_effect(const struct cs_document *document, const struct cs_advice *advice,
                                  size_t missed)
@@ -71,42 +49,22 @@ static void add_procedure(struct cs_document *document, const struct cs_summary 
     (void)cs_doc_drop_if_empty(document);
 }
 
-static void add_advice(struct cs_document *document, const struct cs_summary *summary)
+/* The recommendations that the page of the run has no room for. */
+static void add_further_advice(struct cs_document *document, const struct cs_summary *summary)
 {
     const struct cs_advice_list *advice = document->report->advice;
-    if (advice == NULL) {
-        add_procedure(document, summary);
-        return;
-    }
-    cs_doc_section(document, "advice", CS_T_RECOMMENDATIONS);
-    if (advice->count == 0 && !cs_summary_has_harm(summary)) {
-        cs_doc_text(document, CS_INK_PLAIN,
-                    cs_doc_fixed(document, summary->risks.count > 0 ? CS_T_LEAD_REMOVE_RISKS
-                                                                    : CS_T_LEAD_NO_OUTAGE));
-        return;
-    }
-    if (advice->count == 0) {
-        cs_time chosen = cs_doc_chosen(summary);
-        cs_doc_text(document, chosen > 0 ? CS_INK_PLAIN : CS_INK_FAINT,
-                    chosen > 0 ? FILLED(document, CS_T_LEAD_AGREE,
-                                        {"chosen", cs_doc_span(document->report, chosen)})
-                               : cs_doc_fixed(document, summary->no_advice));
-        return;
-    }
-    bool simulated = true;
-    for (size_t i = 0; i < advice->count && i < CS_SUMMARY_ADVICE; i++) {
-        simulated = simulated && advice->list[i].kind != CS_ADVICE_NOT_SIMULATED;
-    }
-    cs_doc_set_more(document, simulated ? cs_doc_fixed(document, CS_T_LEAD_ADVICE_NOTE) : NULL);
+    const size_t missed = cs_targets_missed_here(summary->services.targets);
+    cs_doc_section(document, "further", CS_T_LEAD_OTHER_CHANGES);
     cs_doc_recommendations(document);
-    size_t missed = cs_targets_missed_here(summary->services.targets);
     for (size_t i = 0; i < advice->count && i < CS_SUMMARY_ADVICE; i++) {
-        cs_doc_add(document, advice->list[i].title, CS_INK_BOLD, 0);
-        cs_doc_add(document, cs_doc_advice_effect(document, &advice->list[i], missed), CS_INK_PLAIN,
-                   0);
-        cs_doc_add(document, cs_advice_drawbacks(document->arena, &advice->list[i]), CS_INK_FAINT,
-                   0);
+        const struct cs_advice *it = &advice->list[i];
+        if (it != cs_page_advice(summary)) {
+            cs_doc_add(document, it->title, CS_INK_BOLD, 0);
+            cs_doc_add(document, cs_doc_advice_effect(document, it, missed), CS_INK_PLAIN, 0);
+            cs_doc_add(document, cs_advice_drawbacks(document->arena, it), CS_INK_FAINT, 0);
+        }
     }
+    cs_doc_drop_titled_if_empty(document);
 }
 
 static void add_diagram(struct cs_document *document, const struct cs_summary *summary)
@@ -116,49 +74,6 @@ static void add_diagram(struct cs_document *document, const struct cs_summary *s
     cs_doc_picture(document, CS_PICTURE_DESIGN_BRIEF,
                    cs_doc_fixed(document, CS_T_LEAD_DESIGN_SHOWS));
 }
-
-/* With rooms in the diagram, or with many lines above it, it would push the recommendations beside
- * it off the first page. They then stand before the pictures. */
-static bool is_first_page_crowded(const struct cs_summary *summary)
-{
-    enum { MOST_LINES = 7 };
-    const struct cs_story *story = summary->report->story;
-    bool has_domains = false;
-    for (size_t i = 0; i < story->n_told; i++) {
-        has_domains = has_domains || cs_is_part(story->told[i].id, CS_PT_DOMAIN);
-    }
-    size_t paragraphs = summary->notices.count + summary->risks.count +
-                        (summary->report->cover->conclusion != NULL);
-    return has_domains || summary->services.n_main + 2 * paragraphs > MOST_LINES;
-}
-
-static void add_first_page(struct cs_document *document, const struct cs_summary *summary)
-{
-    cs_doc_headline(document, CS_INK_BOLD, summary->headline,
-                    summary->sentence[0] == '\0' ? NULL : summary->sentence);
-    add_services(document, summary);
-    cs_doc_failures(document, "");
-    cs_doc_cautions(document, summary, false);
-    bool is_crowded = is_first_page_crowded(summary);
-    if (is_crowded) {
-        add_advice(document, summary);
-    }
-    if (cs_summary_has_harm(summary)) {
-        cs_doc_section(document, "overview", CS_T_TIMELINE);
-        cs_doc_picture(document, CS_PICTURE_PHASES_BRIEF,
-                       cs_doc_fixed(document, CS_T_LEAD_TIMELINE_SHOWS));
-    }
-    if (!is_crowded) {
-        cs_doc_columns(document, 52);
-        add_diagram(document, summary);
-        cs_doc_column(document);
-        add_advice(document, summary);
-        cs_doc_columns_end(document);
-    }
-    cs_doc_simulated(document, summary);
-}
-
-/* ---- The second page ---- */
 
 static void add_happened(struct cs_document *document, const struct cs_summary *summary)
 {
@@ -170,8 +85,7 @@ static void add_happened(struct cs_document *document, const struct cs_summary *
     }
 }
 
-/* Where an imported design is from, and what it assumes. */
-static void add_origin(struct cs_document *document)
+void cs_doc_add_origin(struct cs_document *document)
 {
     const struct cs_story *story = document->report->story;
     const struct cs_record *date = cs_story_set(story, story->cluster, "Imported", 0);
@@ -229,7 +143,7 @@ static void add_limits(struct cs_document *document, const struct cs_summary *su
     if (summary->outage != NULL && assumes_intact_storage(document->report->story)) {
         cs_doc_add(document, cs_doc_fixed(document, CS_T_LEAD_LIMIT_DATA), CS_INK_PLAIN, 0);
     }
-    add_origin(document);
+    cs_doc_add_origin(document);
 }
 
 static void add_command(struct cs_document *document)
@@ -250,14 +164,12 @@ static void add_command(struct cs_document *document)
 
 void cs_doc_summary_pages(struct cs_document *document, const struct cs_summary *summary)
 {
-    add_first_page(document, summary);
+    enum { MOST_STEPS_BESIDE = 10 }; /* A longer column has no room below the diagram. */
+    cs_doc_run_page(document, summary, &(struct cs_page_place){0});
     cs_doc_part(document, "");
-    if (is_first_page_crowded(summary)) {
-        cs_doc_columns(document, 52);
-        add_diagram(document, summary);
-        cs_doc_column(document);
+    add_diagram(document, summary);
+    if (summary->events.count > MOST_STEPS_BESIDE) {
         add_happened(document, summary);
-        cs_doc_columns_end(document);
         cs_doc_glance(document);
     } else {
         cs_doc_columns(document, 55);
@@ -265,6 +177,11 @@ void cs_doc_summary_pages(struct cs_document *document, const struct cs_summary 
         cs_doc_column(document);
         cs_doc_glance(document);
         cs_doc_columns_end(document);
+    }
+    if (document->report->advice == NULL) {
+        add_procedure(document, summary);
+    } else {
+        add_further_advice(document, summary);
     }
     cs_doc_main_assumptions(document, summary);
     cs_doc_columns(document, 50);

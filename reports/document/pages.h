@@ -9,11 +9,17 @@
 /* Recommendations, and pages of Microsoft's. The appendix has the others. */
 enum { CS_SUMMARY_ADVICE = 3 };
 
-/* The first page: the verdict, the services with their targets, the timeline, the design and what
- * to do. The second: what happened, the design's main facts, assumptions, limits and sources. */
+/* The page of the run (lead/page.h), and then its details: what happened, the diagram, the design's
+ * main facts, assumptions, limits and sources. */
 void cs_doc_summary_pages(struct cs_document *document, const struct cs_summary *summary);
 
 /* ---- Blocks ---- */
+
+/* What to say of an outage for which nothing is recommended. */
+enum cs_fixed_text cs_doc_no_advice(const struct cs_summary *summary);
+
+/* Adds to a list where an imported design is from, and what it assumes. */
+void cs_doc_add_origin(struct cs_document *document);
 
 /* The table of services and targets, and the names of the other services. `width` is that of a
  * terminal, in columns; 0: a page. */
@@ -27,8 +33,8 @@ void cs_doc_key_events(struct cs_document *document, const struct cs_summary *su
  * Each item begins with `mark`. */
 void cs_doc_failures(struct cs_document *document, const char *mark);
 
-/* The summary's notices and remaining risks. The risks have a heading; on a terminal each has a
- * label. */
+/* The summary's notices and remaining risks. On a terminal each risk has a label. On a page they
+ * have a heading, and assumptions are left to "How sure this is". */
 void cs_doc_cautions(struct cs_document *document, const struct cs_summary *summary,
                      bool is_terminal);
 
@@ -40,8 +46,18 @@ const char *cs_doc_quorum(const struct cs_document *document);
 
 /* ---- What the outage that the summary explains rests on ---- */
 
-/* A line that says that nothing was measured, and how much of the outage is assumed. */
-void cs_doc_simulated(struct cs_document *document, const struct cs_summary *summary);
+/* Whose numbers its length is; the four shares add up to it, in whole seconds. */
+struct cs_outage_basis {
+    /* If the summary's outage lasts, that of the most important service that is back. NULL: none.
+     */
+    const struct cs_served *served;
+    const struct cs_outage *outage;
+    cs_time assumed, chosen, documented, measured;
+    const struct cs_phase *longest_assumed; /* NULL: nothing is assumed */
+    cs_time longest_length;                 /* of that phase */
+};
+
+struct cs_outage_basis cs_outage_basis_of(const struct cs_summary *summary);
 
 /* How much of it lasts as long as the test says, because somebody has to act; 0 if that isn't most
  * of it. */

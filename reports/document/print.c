@@ -341,6 +341,7 @@ static void print_block(struct cs_paper *paper, const struct cs_document *docume
 {
     switch (block->kind) {
     case CS_BLOCK_PART:
+    case CS_BLOCK_CHAPTER:
         if (block->words[0].text[0] != '\0') {
             cs_paper_heading(paper, block->words[0].text);
         }

@@ -25,6 +25,7 @@ struct cs_design_check {
 /* Something that the design doesn't know, and that checks need. */
 struct cs_design_gap {
     const char *word, *subject, *what_to_do; /* "SqlPort", "SQL Server's port", "Enter …" */
+    const char *question;                    /* a sentence for the owner of the cluster */
 };
 
 struct cs_design_finding {

@@ -1,6 +1,7 @@
 #include "reports/document/review_summary.h"
 
 #include "reports/document/advice.h"
+#include "reports/language/numbers.h"
 
 #include <string.h>
 
@@ -255,30 +256,33 @@ static void choose_key_items(const struct making *making)
                                        : SAID(making, CS_T_REVIEW_LEFT_OUT, {"counts", counts});
 }
 
-/* "Warnings: no. 8-9, 14. ", since they stand among the recommendations; "" if there are many. */
+/* "Fix findings 2 to 5 and 9. ", since warnings stand among the recommendations; "" if that would
+ * be long. */
 static const char *warnings_text(const struct making *making)
 {
-    enum { MOST = 6 };
-    const struct cs_review_summary *summary = making->summary;
-    const char *numbers = "";
-    size_t count = 0;
-    for (size_t i = 0; i < summary->n_checks; i++) {
-        if (summary->checks[i].first->check->priority == CS_PRIORITY_WARNING) {
-            numbers = cs_arena_printf(making->arena, "%s%s%s", numbers, count++ == 0 ? "" : ", ",
-                                      summary->checks[i].numbers);
-        }
+    const struct cs_design_review *review = making->review;
+    bool *is_warning = CS_NEW_ARRAY(making->arena, bool, review->n_findings + 1);
+    for (size_t i = 0; i < review->n_findings; i++) {
+        is_warning[review->findings[i].number] = review->findings[i].check->priority ==
+                                                 CS_PRIORITY_WARNING;
     }
-    return summary->verdict != CS_REVIEW_WARNINGS || count > MOST
+    return making->summary->verdict != CS_REVIEW_WARNINGS
                ? ""
-               : SAID(making, CS_T_REVIEW_WARNINGS_ARE, {"numbers", numbers});
+               : SAID(making, CS_T_REVIEW_WARNINGS_ARE,
+                      {"count", decimal(making, review->of[CS_PRIORITY_WARNING])},
+                      {"numbers", cs_say_chosen(making->arena, making->language, is_warning,
+                                                review->n_findings)});
 }
 
 static const char *unknown_text(const struct making *making)
 {
-    const char *subjects = making->review->gaps[0].subject;
-    for (size_t i = 1; i < making->review->n_gaps; i++) {
-        subjects = cs_arena_printf(making->arena, "%s, %s", subjects,
-                                   making->review->gaps[i].subject);
+    const struct cs_design_review *review = making->review;
+    const char *subjects = review->gaps[0].subject;
+    for (size_t i = 1; i < review->n_gaps; i++) {
+        const char *subject = review->gaps[i].subject;
+        subjects = i + 1 == review->n_gaps
+                       ? SAID(making, CS_T_FIRST_AND, {"names", subjects}, {"name", subject})
+                       : cs_arena_printf(making->arena, "%s, %s", subjects, subject);
     }
     return SAID(making, CS_T_REVIEW_UNKNOWN, {"subjects", subjects});
 }

@@ -1,6 +1,7 @@
 #include "reports/document/screen.h"
 
 #include "reports/document/advice.h"
+#include "reports/document/lead/page.h"
 #include "reports/document/pages.h"
 
 #define FILLED(document, text, ...)                                                                \
@@ -60,17 +61,10 @@ static void say_verdict(struct cs_document *document, const struct cs_summary *s
         cs_doc_text(document, CS_INK_DOUBT,
                     FILLED(document, CS_T_SENTENCE, {"text", summary->problem}));
     }
-    if (summary->headline == summary->procedure) {
-        cs_doc_headline(document, CS_INK_BOLD, summary->headline, summary->sentence);
-        cs_doc_cautions(document, summary, true);
-        return;
-    }
-    cs_doc_text(document, summary->tone == CS_INK_GOOD ? CS_INK_GOOD : CS_INK_BOLD,
-                summary->impact);
+    cs_doc_text(document, summary->tone == CS_INK_GOOD ? CS_INK_GOOD : CS_INK_BOLD, summary->lead);
     if (summary->explanation[0] != '\0') {
         cs_doc_text(document, CS_INK_PLAIN, summary->explanation);
     }
-    cs_doc_cautions(document, summary, true);
 }
 
 /* The most frequent outcome but the run's own, unless the table of targets has it. */
@@ -103,31 +97,28 @@ static const struct cs_advice *to_measure(const struct cs_advice_list *advice)
     return NULL;
 }
 
-/* The recommendation that saves most, whether it is enough and what it makes worse; and what to
- * measure. */
 /* The best change that needs no purchase, if the first one does. */
 static void say_free_advice(struct cs_document *document, const struct cs_advice_list *advice)
 {
-    for (const struct cs_advice *it = advice->list + 1;
-         advice->list->purchases > 0 && it < advice->list + advice->count; it++) {
-        if (it->kind == CS_ADVICE_CHANGE && it->purchases == 0 && it->before > it->after) {
-            cs_doc_text(
-                document, CS_INK_PLAIN,
-                FILLED(document, CS_T_ADVICE_FIRST_FREE, {"title", it->title},
-                       {"span", cs_doc_span(document->report, it->before - it->after)},
-                       {"name", cs_service_name(document->arena, document->report->story->language,
-                                                it->service)}));
-            return;
-        }
+    const struct cs_advice *it = cs_free_advice(advice);
+    if (it != NULL) {
+        cs_doc_text(
+            document, CS_INK_PLAIN,
+            FILLED(document, CS_T_ADVICE_FIRST_FREE, {"title", it->title},
+                   {"span", cs_doc_span(document->report, it->before - it->after)},
+                   {"name", cs_service_name(document->arena, document->report->story->language,
+                                            it->service)}));
     }
 }
 
+/* The recommendation that saves most, whether it is enough and what it makes worse; and what to
+ * measure. */
 static void say_advice(struct cs_document *document, const struct cs_summary *summary)
 {
     const struct cs_advice_list *advice = document->report->advice;
     if (advice == NULL || advice->count == 0) {
         if (advice != NULL && cs_summary_has_harm(summary) && cs_doc_chosen(summary) == 0) {
-            cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, summary->no_advice));
+            cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, cs_doc_no_advice(summary)));
         }
         return;
     }
@@ -228,6 +219,7 @@ void cs_first_print(struct cs_paper *paper, const struct cs_report *report, enum
     }
     cs_doc_services(&document, summary, paper->width);
     say_other_end(&document, summary);
+    cs_doc_cautions(&document, summary, true);
     end_paragraph(&document, &count);
     say_score(&document, summary);
     if (all) {

@@ -7,6 +7,7 @@
 #define CS_DOCUMENT_SUMMARY_H
 
 #include "outcome/harms.h"
+#include "reports/document/lead/course.h"
 #include "reports/document/targets.h"
 #include "reports/language/outcome/pool.h"
 #include "reports/story/cameras.h"
@@ -147,6 +148,9 @@ struct cs_key_events {
 
 enum { CS_MOST_KEY_EVENTS = 16 };
 
+/* Whether the step stands for the record, which may be NULL. */
+bool cs_key_event_has(const struct cs_key_event *event, const struct cs_record *record);
+
 struct cs_key_events cs_key_events_find(const struct cs_report *report,
                                         const struct cs_summary_services *services);
 
@@ -163,24 +167,32 @@ enum cs_final_state {
 
 struct cs_final {
     enum cs_final_state state;
-    const struct cs_record *help; /* the repair or action; else NULL */
-    const char *text;             /* a sentence without its full stop; NULL: uninterrupted */
+    const struct cs_record *help;   /* the repair or action; else NULL */
+    const struct cs_record *repair; /* that is the help, or that came before it; else NULL */
+    /* The outage that `help` ended, and the last one to end. NULL unless all have ended. */
+    const struct cs_outage *helped, *last;
 };
+
+/* Of one outage, and of all. */
+struct cs_final cs_ending_of(const struct cs_story *story, const struct cs_outage *outage);
 
 struct cs_final cs_summary_ending(const struct cs_report *report,
                                   const struct cs_summary_services *services);
 
 /* A statement, and the record that shows it. */
 struct cs_statement {
-    const char *kind; /* for programs: "failover-limit" */
-    const char *text; /* a sentence */
-    uint64_t seq;     /* 0: no single record does */
+    const char *kind;   /* for programs: "failover-limit" */
+    const char *text;   /* a sentence */
+    uint64_t seq;       /* 0: no single record does */
+    bool is_assumption; /* a notice that says what the result rests on */
 };
 
 struct cs_statements {
     struct cs_statement *list;
     size_t count;
 };
+
+struct cs_advice;
 
 struct cs_summary {
     const struct cs_report *report;
@@ -193,14 +205,17 @@ struct cs_summary {
     cs_time zero;                    /* of the clock */
     const char *clock;               /* "Time since the failure" */
     const char *loss;                /* "Data loss: 36 min of Books, …"; NULL: none */
-    const char *problem;     /* what failed besides targets, or is undecided; NULL: nothing */
-    const char *impact;      /* "Nobody can log in for 33 min. Recording continues." */
-    const char *procedure;   /* what to plan for, if Windows does not allow the run; else NULL */
-    const char *explanation; /* the triggers, the delays and the ending; "": nothing */
+    const char *problem; /* what failed besides targets, or is undecided; NULL: nothing */
+    struct cs_run_course course;
+    /* The right way to use the Server Configurator, if the run shows a wrong one; else NULL. */
+    const struct cs_advice *procedure;
+    const char *lead;        /* "If disk Data fails, nobody can log in for 33 min." */
+    const char *explanation; /* the story that follows it; "": there is none */
+    const char *impact;      /* the effects alone: "Nobody can log in for 33 min. Recording …" */
     const char *missed;      /* the most important missed target, without a full stop; "": none */
-    enum cs_fixed_text no_advice; /* what to say if nothing is recommended */
-    /* The impact, unless something matters more, such as a violated rule or lost data; and the rest
-     * of those three. */
+    const char *shortfall;   /* the same in whole sentences */
+    /* The lead, unless something matters more, such as a violated rule or lost data; and the rest
+     * of all those sentences. */
     const char *headline, *sentence;
     const char *verdict;          /* on the targets: "1 of 3 targets missed"; "": none */
     enum cs_ink tone;             /* CS_INK_GOOD, CS_INK_BAD or CS_INK_PLAIN */
@@ -217,6 +232,9 @@ struct cs_summary {
 };
 
 const struct cs_summary *cs_summary_make(const struct cs_report *report);
+
+/* The ongoing outage of a service that was interrupted, else its longest. */
+const struct cs_outage *cs_outage_to_explain(const struct cs_served *served);
 
 /* Whether anything was unavailable or lost, and not only at risk. */
 static inline bool cs_summary_has_harm(const struct cs_summary *summary)

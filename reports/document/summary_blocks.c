@@ -36,7 +36,8 @@ static const char *cell_of(const struct cs_document *document, const struct cs_s
                                                  : cs_doc_range(report, row->spread);
     case TOTAL:
         return row->served == NULL || cs_row_is_loss(row) ||
-                       (target != NULL && target->kind == CS_TARGET_DATA)
+                       (target != NULL &&
+                        (target->kind == CS_TARGET_DATA || target->is_of_procedure))
                    ? ""
                    : cs_doc_downtime(report, row->served);
     case RESULT:
@@ -92,6 +93,10 @@ static const char *title_of(const struct cs_document *document, const struct cs_
     if (column == FIGURE && summary->services.targets->count > 0 &&
         has_several_outages(&summary->services)) {
         return cs_doc_fixed(document, CS_T_FIRST_LONGEST);
+    }
+    if (column == FIGURE && is_page) {
+        return cs_doc_fixed(document, has_several_outages(&summary->services) ? CS_T_PAGE_DOWNTIME
+                                                                              : CS_T_PAGE_OUTAGE);
     }
     bool of_roles = column == NAME && summary->services.kind == CS_SERVED_ROLE;
     return cs_doc_fixed(document, of_roles ? CS_T_ROLE : titles[column]);
@@ -239,8 +244,10 @@ void cs_doc_cautions(struct cs_document *document, const struct cs_summary *summ
 {
     cs_doc_list(document);
     for (size_t i = 0; i < summary->notices.count; i++) {
-        cs_doc_add(document, summary->notices.list[i].text, CS_INK_DOUBT,
-                   summary->notices.list[i].seq);
+        const struct cs_statement *notice = &summary->notices.list[i];
+        if (is_terminal || !notice->is_assumption) {
+            cs_doc_add(document, notice->text, CS_INK_DOUBT, notice->seq);
+        }
     }
     if (summary->risks.count > 0 && !is_terminal) {
         (void)cs_doc_drop_if_empty(document);

@@ -128,25 +128,47 @@ const char *cs_loss_figure(const struct cs_report *report, const struct cs_harm 
                : FILLED(report, CS_T_HARM_LOST, {"span", cs_doc_span(report, harm->lost)});
 }
 
-/* The largest loss, with its reason. */
+static const struct cs_record *largest_loss(const struct cs_summary_row *row)
+{
+    const struct cs_record *loss = row->served->outages[0].began;
+    for (size_t i = 1; i < row->served->n_outages; i++) {
+        const struct cs_record *other = row->served->outages[i].began;
+        loss = other->value < 0 || other->value == row->harm->lost ? other : loss;
+    }
+    return loss;
+}
+
 static const char *loss_sentence(const struct cs_report *report, const struct cs_summary_row *row)
 {
     const struct cs_story *story = report->story;
-    struct cs_record loss = *row->served->outages[0].began;
-    for (size_t i = 1; i < row->served->n_outages; i++) {
-        const struct cs_record *other = row->served->outages[i].began;
-        loss = other->value < 0 || other->value == row->harm->lost ? *other : loss;
+    const struct cs_record *loss = largest_loss(row);
+    const bool has_span = loss->has_value && loss->value >= 0;
+    const char *text = FILLED(report,
+                              has_span                                ? CS_T_LOSS_RECENT
+                              : strcmp(loss->what, "everything") == 0 ? CS_T_LOSS_ALL
+                                                                      : CS_T_LOSS_SOME,
+                              {"count", cs_count_text(story, row->differs ? 1 : row->count)},
+                              {"name", cs_story_name(loss->subject)},
+                              {"span", has_span ? cs_doc_span(report, loss->value) : ""});
+    return !row->differs ? text
+                         : cs_arena_printf(story->arena, "%s %s", text,
+                                           FILLED(report, CS_T_LOSS_FURTHER,
+                                                  {"count", cs_count_text(story, row->count - 1)}));
+}
+
+const char *cs_loss_reason(const struct cs_report *report, const struct cs_summary_row *row)
+{
+    const struct cs_record *loss = row == NULL ? NULL : largest_loss(row);
+    if (loss != NULL && cs_is_part(loss->object, CS_PT_PAIR_NODE)) {
+        return FILLED(
+            report, strcmp(loss->what, "split brain") == 0 ? CS_T_LOSS_BY_SPLIT : CS_T_LOSS_ON_NODE,
+            {"name", cs_story_name(loss->object)});
     }
-    if (row->count > 1 && !row->differs) {
-        loss.subject = FILLED(report, CS_T_HARM_N_DATABASES,
-                              {"count", cs_count_text(story, row->count)});
-    }
-    struct cs_text text = {0};
-    cs_story_brief(story, &loss, &text);
-    cs_story_enlarge(&text, 0);
-    return FILLED(report, row->differs ? CS_T_HARM_MORE_LOST : CS_T_SENTENCE,
-                  {"text", cs_text_keep(story->arena, &text)},
-                  {"count", cs_count_text(story, row->count - 1)});
+    const char *const *texts = report->story->language->texts;
+    return loss == NULL                                       ? NULL
+           : strcmp(loss->what, "forced failover") == 0       ? texts[CS_T_LOSS_BY_FORCE]
+           : strcmp(loss->what, "since the last backup") == 0 ? texts[CS_T_LOSS_BY_RESTORE]
+                                                              : NULL;
 }
 
 /* Whether the database could be read at the end of each outage. */

@@ -25,4 +25,8 @@ const char *cs_loss_figure(const struct cs_report *report, const struct cs_harm 
 /* Such a row as a sentence; NULL for NULL. */
 const char *cs_harm_sentence(const struct cs_report *report, const struct cs_summary_row *row);
 
+/* Why the data of a row is lost, in a sentence; NULL if the row is NULL, or the story must say it.
+ */
+const char *cs_loss_reason(const struct cs_report *report, const struct cs_summary_row *row);
+
 #endif

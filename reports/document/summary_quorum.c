@@ -58,14 +58,8 @@ static bool is_key_event(const struct cs_key_events *events)
     return false;
 }
 
-void cs_summary_tell_quorum(struct cs_summary *summary)
+const char *cs_summary_quorum_text(const struct cs_summary *summary)
 {
-    struct cs_arena *arena = summary->report->story->arena;
-    const char *text = loss_text(summary->report);
-    if (text != NULL && summary->services.lead == NULL) {
-        summary->impact = cs_arena_printf(arena, "%s %s", text, summary->impact);
-    } else if (text != NULL && !is_key_event(&summary->events)) {
-        summary->explanation = cs_arena_printf(arena, "%s%s%s", summary->explanation,
-                                               summary->explanation[0] == '\0' ? "" : " ", text);
-    }
+    const bool is_told = summary->services.lead != NULL && is_key_event(&summary->events);
+    return is_told ? NULL : loss_text(summary->report);
 }

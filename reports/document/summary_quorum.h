@@ -4,8 +4,7 @@
 
 #include "reports/document/summary.h"
 
-/* If nodes lost quorum and nothing was interrupted, the impact begins with the loss. If something
- * was, and no key event has the loss, the explanation ends with it. */
-void cs_summary_tell_quorum(struct cs_summary *summary);
+/* "Quorum is lost on N1 and N2."; NULL: it never is, or the key events of an outage say so. */
+const char *cs_summary_quorum_text(const struct cs_summary *summary);
 
 #endif

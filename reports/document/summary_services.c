@@ -255,6 +255,7 @@ static void add_targets(const struct cs_report *report, struct cs_summary_servic
 static bool needs_row(const struct cs_targets *targets, const struct cs_summary_service *service)
 {
     bool is_shown = service->target != NULL && !cs_target_is_untested(service->target);
+    is_shown = is_shown && !service->target->is_of_procedure;
     if (is_shown && service->target->after != CS_AFTER_OTHER) { /* it may count only a part */
         is_shown = false;
         for (const struct cs_target *it = targets->list; it < targets->list + targets->count;
@@ -344,7 +345,9 @@ static void list_rows(const struct cs_report *report, struct cs_summary_services
         const char *service = row->served == NULL ? NULL : row_name(report, services, row);
         row->name = service == NULL ? (target == NULL ? "" : target->name)
                                     : cs_arena_printf(arena, "%s%s", service, what);
-        row->service = cs_target_is_untested(target) ? NULL : service;
+        row->service = cs_target_is_untested(target) || (target != NULL && target->is_of_procedure)
+                           ? NULL
+                           : service;
         services->n_main += i < MOST_ROWS && (i < FEW_ROWS || i < essential ||
                                               (i == essential && stands_out(services, i)));
     }

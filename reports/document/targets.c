@@ -1,4 +1,6 @@
 #include "reports/document/targets.h"
+#include "reports/document/advice.h"
+#include "reports/document/lead/course.h"
 
 #include <string.h>
 
@@ -59,7 +61,34 @@ static enum cs_verdict worse(enum cs_verdict a, enum cs_verdict b)
     return a == CS_VERDICT_FAIL || b == CS_VERDICT_PASS ? a : b;
 }
 
-static struct cs_target make(const struct cs_report *report, size_t first)
+/* A wrong way to use the Server Configurator meets no target. The right one is judged instead, if
+ * it was simulated. A target that neither of them touches stays as it is. */
+static void judge_procedure(const struct cs_report *report, struct cs_target *target)
+{
+    const struct cs_story *story = report->story;
+    const struct cs_advice *procedure = cs_advised_procedure(report);
+    const struct cs_procedure_target *found = NULL;
+    for (size_t i = 0; procedure != NULL && i < procedure->n_targets; i++) {
+        const struct cs_procedure_target *it = &procedure->targets[i];
+        found = strcmp(it->subject, target->subject) == 0 && it->limit == target->limit ? it
+                                                                                        : found;
+    }
+    if (found == NULL && target->longest > 0) {
+        target->verdict = target->overall = CS_VERDICT_NOT_EXERCISED;
+        target->met = target->misses = 0;
+    } else if (found != NULL && found->longest + target->longest > 0) {
+        target->is_of_procedure = true;
+        target->name = cs_arena_printf(story->arena, "%s, %s", cs_story_name(target->subject),
+                                       story->language->texts[CS_T_PROCEDURE_TARGET]);
+        target->longest = found->longest;
+        target->runs = found->runs;
+        target->misses = found->misses;
+        target->met = found->runs - found->misses;
+        target->overall = found->misses > 0 ? CS_VERDICT_FAIL : CS_VERDICT_PASS;
+    }
+}
+
+static struct cs_target make(const struct cs_report *report, size_t first, bool is_wrong_procedure)
 {
     const struct cs_judgement *judgement = report->judgement;
     const struct cs_record *expect = judgement->expectations[first].expect;
@@ -85,6 +114,10 @@ static struct cs_target make(const struct cs_report *report, size_t first)
         cs_served_find(report->outages, target.subject));
     target.lasts = target.kind == CS_TARGET_OUTAGE && served != NULL && cs_doc_is_still_out(served);
     count_met(report, first, &target);
+    if (is_wrong_procedure && target.kind == CS_TARGET_OUTAGE &&
+        target.verdict == CS_VERDICT_PASS) {
+        judge_procedure(report, &target);
+    }
     return target;
 }
 
@@ -113,7 +146,8 @@ static void name_others(const struct cs_report *report, struct cs_targets *targe
             has_own = has_own || (other->after != CS_AFTER_OTHER &&
                                   strcmp(other->subject, target->subject) == 0);
         }
-        if (has_own && target->kind == CS_TARGET_OUTAGE && target->after == CS_AFTER_OTHER) {
+        if (has_own && target->kind == CS_TARGET_OUTAGE && target->after == CS_AFTER_OTHER &&
+            !target->is_of_procedure) {
             target->name = cs_arena_printf(story->arena, "%s, %s", target->name,
                                            story->language->texts[CS_T_TARGET_OTHERS]);
         }
@@ -152,12 +186,15 @@ const struct cs_targets *cs_targets_find(const struct cs_report *report)
         found->expectations += is_own;
         found->failures += is_own && verdict->verdict == CS_VERDICT_FAIL;
     }
+    const struct cs_occasion occasion = found->expectations == 0 ? (struct cs_occasion){0}
+                                                                 : cs_occasion_find(report->story);
+    const bool is_wrong_procedure = cs_is_wrong_procedure(&occasion);
     for (int rank = 0; rank < RANKS; rank++) {
         for (size_t i = 0; i < judgement->expectation_count; i++) {
             if (!is_first_of_target(judgement, i)) {
                 continue;
             }
-            const struct cs_target target = make(report, i);
+            const struct cs_target target = make(report, i, is_wrong_procedure);
             int own = target.overall == CS_VERDICT_FAIL            ? MISSED
                       : target.verdict == CS_VERDICT_NOT_EXERCISED ? UNTESTED
                                                                    : OTHERS;
@@ -320,8 +357,8 @@ static const char *missed_text(const struct cs_report *report, const struct cs_t
 
 const char *cs_target_verdict(const struct cs_report *report, const struct cs_target *target)
 {
-    static const enum cs_fixed_text missed[] = {CS_T_LEAD_MISSED_IN, CS_T_LEAD_MISSED_IN_ALL,
-                                                CS_T_MISSED_BY, CS_T_MISSED};
+    static const enum cs_fixed_text missed[] = {CS_T_LEAD_MISSED_IN, CS_T_MISSED, CS_T_MISSED_BY,
+                                                CS_T_MISSED};
     static const enum cs_fixed_text texts[CS_VERDICTS] = {
         [CS_VERDICT_PASS] = CS_T_MET,
         [CS_VERDICT_NOT_EXERCISED] = CS_T_NOT_TESTED,
@@ -339,10 +376,11 @@ const char *cs_target_verdict(const struct cs_report *report, const struct cs_ta
 }
 
 const char *cs_target_missed(const struct cs_report *report, const struct cs_target *target,
-                             const char *name)
+                             const char *name, bool counts_runs)
 {
-    static const enum cs_fixed_text texts[] = {CS_T_HEAD_MISSED_IN, CS_T_HEAD_MISSED_IN_ALL,
-                                               CS_T_HEAD_MISSED_BY, CS_T_HEAD_MISSED};
+    const enum cs_fixed_text texts[] = {CS_T_HEAD_MISSED_IN,
+                                        counts_runs ? CS_T_HEAD_MISSED_IN_ALL : CS_T_HEAD_MISSED,
+                                        CS_T_HEAD_MISSED_BY, CS_T_HEAD_MISSED};
     const struct cs_story *story = report->story;
     bool lost_all = target->longest == CS_TIME_MAX;
     if (target->kind == CS_TARGET_DATA && target->verdict == CS_VERDICT_FAIL) {

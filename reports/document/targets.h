@@ -25,6 +25,8 @@ struct cs_target {
     size_t misses;    /* so many of the repetitions missed it */
     bool lasts;       /* the outage goes on at the end of the run: it is missed by more than that */
     size_t met, runs; /* so many of the repetitions met it; 0 of 0: there were none */
+    /* The run uses the Server Configurator wrongly, so all but `verdict` is of the right way. */
+    bool is_of_procedure;
 };
 
 struct cs_targets {
@@ -81,9 +83,9 @@ const char *cs_targets_unknown(const struct cs_report *report);
 const char *cs_target_verdict(const struct cs_report *report, const struct cs_target *target);
 
 /* The same of a missed one, as a sentence without its full stop: "Log in misses its target of 2 min
- * in 77 of 100 runs". */
+ * in 77 of 100 runs". "In all 100 runs" is said only if it `counts_runs`. */
 const char *cs_target_missed(const struct cs_report *report, const struct cs_target *target,
-                             const char *name);
+                             const char *name, bool counts_runs);
 
 /* Whether a repetition missed a target of the judgement. `spread` may be NULL. */
 bool cs_targets_are_missed_in(const struct cs_spread *spread, const struct cs_judgement *judgement);

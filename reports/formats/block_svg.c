@@ -7,12 +7,12 @@
 
 bool cs_is_brief_picture(const struct cs_block *block)
 {
-    return block->picture == CS_PICTURE_PHASES_BRIEF || block->picture == CS_PICTURE_DESIGN_BRIEF;
+    return block->picture == CS_PICTURE_STORY || block->picture == CS_PICTURE_DESIGN_BRIEF;
 }
 
 bool cs_is_diagram(const struct cs_block *block)
 {
-    return block->picture == CS_PICTURE_DESIGN || cs_is_brief_picture(block);
+    return block->picture == CS_PICTURE_DESIGN || block->picture == CS_PICTURE_DESIGN_BRIEF;
 }
 
 bool cs_is_sheet(const struct cs_block *block)
@@ -26,9 +26,7 @@ static void add_diagram(const struct cs_block *block, struct cs_text *out)
     const char *shows = block->words[0].text;
     struct cs_text svg = {0};
     bool drawn = block->picture == CS_PICTURE_DESIGN ? cs_svg_design(&svg, block->of, shows)
-                 : block->picture == CS_PICTURE_PHASES_BRIEF
-                     ? cs_svg_phases_brief(&svg, block->of, CS_BRIEF_WIDTH, shows)
-                     : cs_svg_design_brief(&svg, block->of, CS_BRIEF_HALF_WIDTH, shows);
+                                                     : cs_svg_design_brief(&svg, block->of, shows);
     if (drawn) {
         const char *attributes = svg.bytes + strlen("<svg");
         const char *inside = strchr(svg.bytes, '>') + 1;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "reports/document/own_words.h"
+#include "reports/formats/pdf/pdf.h"
 #include "reports/formats/word/word.h"
 
 enum {
@@ -13,7 +14,8 @@ enum {
     INCIDENT = CS_OF_INCIDENT,
     TABULAR = RUN | REVIEW | YEARS | WEAK | INCIDENT,
     DRAWN = TABULAR | CS_OF_ASSESSMENT,
-    ALL = DRAWN | CS_OF_TEST_PLAN
+    ALL = DRAWN | CS_OF_TEST_PLAN,
+    TOLD = ALL | CS_OF_SUITE
 };
 
 /* clang-format off */
@@ -25,10 +27,10 @@ enum {
 /* clang-format on */
 
 const struct cs_format cs_formats[] = {
-    {".html", CS_FILE_HTML, CS_CONTENT_MAIN, ALL, "interactive page in a single file"},
-    {".pdf", CS_FILE_PDF, CS_CONTENT_MAIN, ALL, "document to print and sign"},
-    {".docx", CS_FILE_WORD, CS_CONTENT_MAIN, ALL, "Word document, to edit before sending"},
-    {".md", CS_FILE_MARKDOWN, CS_CONTENT_MAIN, ALL, "Markdown, for tickets and wikis"},
+    {".html", CS_FILE_HTML, CS_CONTENT_MAIN, TOLD, "interactive page in a single file"},
+    {".pdf", CS_FILE_PDF, CS_CONTENT_MAIN, TOLD, "document to print and sign"},
+    {".docx", CS_FILE_WORD, CS_CONTENT_MAIN, TOLD, "Word document, to edit before sending"},
+    {".md", CS_FILE_MARKDOWN, CS_CONTENT_MAIN, TOLD, "Markdown, for tickets and wikis"},
     {".svg", CS_FILE_SVG, CS_CONTENT_MAIN, DRAWN, "picture of the timeline; also .png"},
     {".png", CS_FILE_PNG, CS_CONTENT_MAIN, DRAWN, ""},
     PICTURE(".timeline", TIMELINE, RUN | INCIDENT, "the same; also .timeline.png, .timeline.pdf"),
@@ -143,6 +145,27 @@ static bool write_document(enum cs_file_type type, const struct cs_result *resul
     return made;
 }
 
+/* gnuplot draws no logo, so its SVG gets one, and is then converted. False where the module for
+ * that is missing, as on Windows. */
+static bool draw_with_logo(const struct cs_format *format, const struct cs_result *result,
+                           const struct cs_report_tools *tools, struct cs_text *out)
+{
+    struct cs_text svg = {0};
+    struct cs_text file = {0};
+    struct cs_text why = {0};
+    const struct cs_pdf_functions *paper = tools->load(CS_PDF_MODULE, CS_PDF_FUNCTIONS, &why);
+    const bool good = paper != NULL &&
+                      result->draw(result, format->content, CS_PICTURE_SVG, tools, &svg, &why) &&
+                      paper->convert(&svg, format->type == CS_FILE_PNG, &file);
+    if (good) {
+        cs_text_add(out, file.bytes, file.length);
+    }
+    cs_text_free(&svg);
+    cs_text_free(&file);
+    cs_text_free(&why);
+    return good;
+}
+
 bool cs_format_write(const struct cs_format *format, const struct cs_result *result,
                      const struct cs_report_tools *tools, struct cs_text *out, struct cs_text *why)
 {
@@ -156,5 +179,14 @@ bool cs_format_write(const struct cs_format *format, const struct cs_result *res
     enum cs_picture_type type = format->type == CS_FILE_SVG   ? CS_PICTURE_SVG
                                 : format->type == CS_FILE_PNG ? CS_PICTURE_PNG
                                                               : CS_PICTURE_PDF;
-    return result->draw(result, format->content, type, tools, out, why);
+    const bool needs_logo = format->content == CS_CONTENT_SLIDE && type != CS_PICTURE_SVG &&
+                            result->cover != NULL && result->cover->logo != NULL;
+    if (needs_logo && draw_with_logo(format, result, tools, out)) {
+        return true;
+    }
+    const bool good = result->draw(result, format->content, type, tools, out, why);
+    if (good && needs_logo && why->length == 0) {
+        cs_text_puts(why, "without the logo: only a slide in SVG can show it here");
+    }
+    return good;
 }

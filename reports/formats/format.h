@@ -17,7 +17,8 @@ enum cs_result_kind {
     CS_OF_WEAK_POINTS = 32,
     CS_OF_ASSESSMENT = 64,
     CS_OF_TEST_PLAN = 128,
-    CS_OF_INCIDENT = 256
+    CS_OF_INCIDENT = 256,
+    CS_OF_SUITE = 512
 };
 
 enum cs_file_type {

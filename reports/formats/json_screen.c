@@ -142,6 +142,7 @@ static void put_summary(struct cs_text *out, const struct cs_summary *summary)
     cs_json_begin(out, "summary", "{");
     cs_json_text(out, "headline", summary->headline);
     cs_json_text(out, "sentence", summary->sentence);
+    cs_json_text(out, "kind", cs_course_kind_name(summary->course.kind));
     cs_json_text(out, "tone", tone_name(summary->tone));
     cs_json_text(out, "targets", summary->verdict);
     cs_json_text(out, "service", lead == NULL ? NULL : lead->told->id);

@@ -142,7 +142,7 @@ static void facts_with_commands(struct cs_text *out, const struct cs_block *bloc
 static bool is_timeline(const struct cs_block *block)
 {
     return block->kind == CS_BLOCK_PICTURE &&
-           (block->picture == CS_PICTURE_TIMELINE || block->picture == CS_PICTURE_PHASES_BRIEF);
+           (block->picture == CS_PICTURE_TIMELINE || block->picture == CS_PICTURE_STORY);
 }
 
 /* Of pictures only the timeline of each run has a place in a text, once. */
@@ -154,7 +154,9 @@ static bool write_picture(const struct cs_document *document, const struct cs_bl
     for (const struct cs_block *other = document->blocks; is_first && other < block; other++) {
         is_first = !is_timeline(other) || other->of != block->of;
     }
-    bool drawn = is_first && cs_text_bars(block->of, document->report, &bars);
+    bool drawn = is_first &&
+                 cs_text_bars(block->of, document->report != NULL ? document->report : block->of,
+                              &bars);
     if (drawn) {
         bars.bytes[bars.length - 1] = '\0'; /* its last line ends with the fence */
         fenced(out, "", bars.bytes);
@@ -181,8 +183,14 @@ static void write_items(struct cs_text *out, const struct cs_block *block)
     for (size_t i = 0; i + block->n_columns <= block->n_words; i += block->n_columns) {
         const struct cs_words *words = &block->words[i];
         if (block->kind == CS_BLOCK_STEPS) {
-            cs_text_puts(out, "- ");
-            plain(out, words[0].text);
+            const char *label = words[0].text;
+            const size_t digits = strspn(label, "0123456789");
+            if (digits > 0 && strcmp(label + digits, ".") == 0) { /* Markdown's own numbering */
+                cs_text_puts(out, label);
+            } else {
+                cs_text_puts(out, "- ");
+                plain(out, label);
+            }
             cs_text_puts(out, " ");
             lead(out, &words[1]);
         } else {
@@ -227,6 +235,7 @@ static void write_block(const struct cs_document *document, const struct cs_bloc
     struct cs_text command = {0};
     switch (block->kind) {
     case CS_BLOCK_PART:
+    case CS_BLOCK_CHAPTER:
         if (block->words[0].text[0] != '\0') {
             cs_text_puts(out, "# ");
             plain(out, block->words[0].text);
@@ -316,7 +325,8 @@ static bool has_content(const struct cs_document *document, size_t heading)
     bool section = document->blocks[heading].kind == CS_BLOCK_SECTION;
     for (size_t i = heading + 1; i < document->count; i++) {
         const struct cs_block *block = &document->blocks[i];
-        if (block->kind == CS_BLOCK_SECTION || (!section && block->kind == CS_BLOCK_HEADING)) {
+        if (block->kind == CS_BLOCK_SECTION || block->kind == CS_BLOCK_CHAPTER ||
+            (!section && block->kind == CS_BLOCK_HEADING)) {
             return false;
         }
         if (!is_heading(block) && is_written(document, block)) {

@@ -260,6 +260,9 @@ static void tell_block(struct cs_pdf *pdf, const struct telling *telling,
     switch (block->kind) {
     case CS_BLOCK_PART: /* see tell */
         break;
+    case CS_BLOCK_CHAPTER:
+        paper->chapter(pdf, words[0].text, block == telling->document->blocks);
+        break;
     case CS_BLOCK_HEADLINE:
         paper->headline(pdf, words);
         break;
@@ -374,7 +377,7 @@ static void tell_contents(struct cs_pdf *pdf, const struct telling *telling, siz
     const char **titles = CS_NEW_ARRAY(document->arena, const char *, document->count);
     size_t count = 0;
     for (size_t i = from; i < document->count; i++) {
-        if (document->blocks[i].kind == CS_BLOCK_SECTION) {
+        if (document->blocks[i].kind == telling->outline.listed) {
             titles[count++] = clean(telling, document->blocks[i].words[0].text);
         }
     }

@@ -42,5 +42,5 @@ static void write_data(const struct cs_result *result, const struct cs_format *f
 
 struct cs_result cs_run_result(const struct cs_report *report)
 {
-    return (struct cs_result){report, 1, NULL, tell, draw, write_data};
+    return (struct cs_result){report, 1, report->cover, tell, draw, write_data};
 }

@@ -12,6 +12,30 @@ static void add_timeline(const struct cs_incident_layout *layout)
     document->blocks[document->count - 1].drawn = layout->summary;
 }
 
+/* The logs show what happened, and seldom why. */
+static void add_next_step(const struct cs_incident_layout *layout)
+{
+    static const enum cs_fixed_text steps[CS_INCIDENT_TYPES] = {
+        [CS_INCIDENT_QUORUM_LOST] = CS_T_NEXT_QUORUM,
+        [CS_INCIDENT_FORM_FAILED] = CS_T_NEXT_QUORUM,
+        [CS_INCIDENT_NODE_LOST] = CS_T_NEXT_NODE,
+        [CS_INCIDENT_SERVICE_FAILED] = CS_T_NEXT_SERVICE,
+        [CS_INCIDENT_RESOURCE_FAILED] = CS_T_NEXT_RESOURCE,
+        [CS_INCIDENT_ROLE_FAILED] = CS_T_NEXT_RESOURCE,
+        [CS_INCIDENT_FAILOVER] = CS_T_NEXT_UNKNOWN,
+        [CS_INCIDENT_WITNESS_FAILED] = CS_T_NEXT_WITNESS,
+        [CS_INCIDENT_JOIN_FAILED] = CS_T_NEXT_JOIN,
+        [CS_INCIDENT_NETWORK] = CS_T_NEXT_NETWORK,
+        [CS_INCIDENT_ERROR] = CS_T_NEXT_UNKNOWN,
+        [CS_INCIDENT_SQL_STOPPED] = CS_T_NEXT_RESOURCE,
+        [CS_INCIDENT_NODE_STOPPED] = CS_T_NEXT_PLANNED,
+        [CS_INCIDENT_ROLE_STOPPED] = CS_T_NEXT_PLANNED,
+        [CS_INCIDENT_MOVE] = CS_T_NEXT_PLANNED};
+    cs_doc_section(layout->document, "advice", CS_T_PAGE_TO_DO);
+    cs_doc_text(layout->document, CS_INK_PLAIN,
+                cs_doc_fixed(layout->document, steps[layout->summary->incident->type]));
+}
+
 struct cs_document *cs_incident_document(const struct cs_incident_summary *summary)
 {
     const struct cs_incident_layout layout = cs_incident_layout_new(summary, false);
@@ -23,6 +47,7 @@ struct cs_document *cs_incident_document(const struct cs_incident_summary *summa
         cs_doc_text(document, CS_INK_PLAIN,
                     cs_log_joined(layout.words, summary->replay->steps, summary->replay->outages));
     }
+    add_next_step(&layout);
     cs_doc_section(document, "answer", CS_T_LEAD_ROLES);
     cs_incident_add_roles(&layout, CS_INCIDENT_MOST_ROLES);
     cs_incident_add_text(document, CS_INK_PLAIN, summary->roles);

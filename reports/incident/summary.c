@@ -174,6 +174,27 @@ static const char *timed_text(const struct cs_log_words *words, const struct cs_
                : CS_LOG_SAY(words, CS_T_INCIDENT_OUT_FROM, {"time", time}, {"what", text});
 }
 
+/* The roles besides those two; if there are none, that the first one was interrupted again. */
+static const char *others_text(const struct cs_log_words *words, const struct cs_incident *incident,
+                               const struct cs_interruption *longest,
+                               const struct cs_interruption *proven)
+{
+    const struct cs_story story = {.arena = words->arena, .language = words->language};
+    const char *told[] = {
+        cs_interruption_label(words, incident, longest),
+        cs_interruption_label(words, incident, proven->least > longest->least ? proven : longest)};
+    struct cs_few_names names = {0};
+    for (size_t i = 0; i < incident->n_interruptions && names.count < CS_FEW_NAMES; i++) {
+        const char *label = cs_interruption_label(words, incident, &incident->interruptions[i]);
+        if (strcmp(label, told[0]) != 0 && strcmp(label, told[1]) != 0) {
+            cs_few_names_add(&names, label);
+        }
+    }
+    return names.count > 0 ? cs_few_names_fill(&story, CS_T_INCIDENT_ALSO_OUT, &names)
+           : strcmp(told[0], told[1]) == 0 ? cs_log_fixed(words, CS_T_INCIDENT_ALL_OUT)
+                                           : NULL;
+}
+
 /* What the incident did to roles, for the sentence below the headline. */
 static const char *effect_text(const struct cs_log_words *words, const struct cs_incident *incident)
 {
@@ -190,9 +211,8 @@ static const char *effect_text(const struct cs_log_words *words, const struct cs
     if (proven->least > longest->least) {
         text = cs_log_joined(words, text, timed_text(words, incident, proven));
     }
-    const char *all = CS_LOG_SAY(words, CS_T_INCIDENT_ALL_OUT,
-                                 {"count", cs_log_number(words, incident->n_interruptions)});
-    return cs_log_joined(words, text, count > 1 ? all : NULL);
+    return cs_log_joined(words, text,
+                         count > 1 ? others_text(words, incident, longest, proven) : NULL);
 }
 
 /* ---- The rest ---- */

@@ -377,3 +377,39 @@ const char *cs_say_share_near(struct cs_arena *arena, double share, double like,
     }
     return say_percent(arena, share, decimals, false);
 }
+
+const char *cs_say_chosen(struct cs_arena *arena, const struct cs_language *language,
+                          const bool *chosen, size_t count)
+{
+    enum { MOST = 6 };
+    const char *items[MOST + 1];
+    size_t n_items = 0;
+    size_t more = 0;
+    for (size_t first = 1; first <= count; first++) {
+        size_t last = first;
+        while (chosen[first] && last < count && chosen[last + 1]) {
+            last++;
+        }
+        last = last == first + 1 ? first : last; /* two are named one by one */
+        if (chosen[first] && n_items == MOST) {
+            more += last - first + 1;
+        } else if (chosen[first]) {
+            items[n_items++] = last == first ? cs_say_whole(arena, first)
+                                             : CS_FILLED(arena, language, CS_T_FIRST_TO_LAST,
+                                                         {"first", cs_say_whole(arena, first)},
+                                                         {"last", cs_say_whole(arena, last)});
+        }
+        first = last;
+    }
+    if (more > 0) {
+        items[n_items++] = CS_FILLED(arena, language, CS_T_SO_MANY_MORE,
+                                     {"count", cs_say_whole(arena, more)});
+    }
+    const char *text = n_items == 0 ? NULL : items[0];
+    for (size_t i = 1; i < n_items; i++) {
+        text = i + 1 == n_items
+                   ? CS_FILLED(arena, language, CS_T_FIRST_AND, {"names", text}, {"name", items[i]})
+                   : cs_arena_printf(arena, "%s, %s", text, items[i]);
+    }
+    return text;
+}

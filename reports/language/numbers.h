@@ -84,4 +84,9 @@ const char *cs_say_span_near(struct cs_arena *arena, double us, double like, dou
 const char *cs_say_count_near(struct cs_arena *arena, double count, double like, double apart);
 const char *cs_say_share_near(struct cs_arena *arena, double share, double like, double apart);
 
+/* "2, 5 to 7 and 9": the numbers from 1 to `count` for which `chosen` is true; of a long list the
+ * first ones. NULL: there are none. */
+const char *cs_say_chosen(struct cs_arena *arena, const struct cs_language *language,
+                          const bool *chosen, size_t count);
+
 #endif

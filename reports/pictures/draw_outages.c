@@ -1,8 +1,8 @@
 /* When each service was unavailable, for how long in all, and in which phases. */
 #include <string.h>
 
-#include "reports/pictures/brief/phases.h"
 #include "reports/pictures/drawing.h"
+#include "reports/pictures/phase_boxes.h"
 
 static enum cs_lane_kind lane_kind_of(enum cs_served_kind kind)
 {
@@ -162,33 +162,4 @@ void cs_draw_phases(struct cs_drawing *drawing)
     cs_draw_lanes(
         drawing, &lanes, figures,
         drawing->language->texts[lanes.count == 0 ? CS_T_PHASES_NONE : CS_T_PICTURE_PHASES], note);
-}
-
-/* On a slide: the summary's headline and the rows of its table. */
-void cs_draw_slide(struct cs_drawing *drawing)
-{
-    const struct cs_summary *summary = drawing->summary;
-    const struct cs_summary_services *services = &summary->services;
-    struct cs_lanes lanes = *drawing->lanes; /* for its marks */
-    const char **figures = CS_NEW_ARRAY(drawing->arena, const char *, services->n_main + 1);
-    lanes.list = CS_NEW_ARRAY(drawing->arena, struct cs_lane, services->n_main + 1);
-    lanes.count = 0;
-    for (size_t i = 0; i < services->n_main; i++) {
-        const struct cs_served *served = services->rows[i].served;
-        bool is_due = served != NULL && served->total > 0;
-        for (size_t k = 0; is_due && k < i; k++) { /* a service may have several targets */
-            is_due = services->rows[k].served != served;
-        }
-        if (is_due) {
-            add_row(drawing, &services->rows[i], &lanes, figures);
-        }
-    }
-    const char *others = services->others[0] == '\0'
-                             ? NULL
-                             : cs_arena_printf(drawing->arena, "%s.", services->others);
-    const char *impact = summary->headline == summary->impact ? NULL : summary->impact;
-    drawing->words.file = "slide";
-    cs_draw_lanes(drawing, &lanes, figures, summary->headline,
-                  both(drawing, both(drawing, impact, summary->explanation),
-                       both(drawing, others, name_unhurt(drawing))));
 }

@@ -271,23 +271,46 @@ const char *cs_drawing_clock_note(const struct cs_drawing *drawing)
 
 /* ---- Bars ---- */
 
-void cs_draw_hatch(struct cs_drawing *drawing, int left, int right, int top, int bottom)
+enum { NARROW = 5 * CS_PIXEL };
+
+void cs_draw_stripes(struct cs_drawing *drawing, enum cs_layer layer, int left, int right, int top,
+                     int bottom)
 {
-    enum { STEP = 6 * CS_PIXEL, NARROW = 5 * CS_PIXEL };
+    const int step = (layer == CS_ON_HATCH ? 6 : 11) * CS_PIXEL; /* light lines stand out more */
     int height = bottom - top;
-    if (right - left < NARROW) {
-        int middle = (left + right) / 2;
-        cs_sheet_line(drawing->sheet, CS_ON_HATCH, middle, top, middle, bottom);
-        return;
-    }
-    for (int x = (left - height) / STEP * STEP; x < right; x += STEP) {
+    for (int x = (left - height) / step * step; x < right && right - left >= NARROW; x += step) {
         int from = max(x, left);
         int to = min(x + height, right);
         if (from < to) {
-            cs_sheet_line(drawing->sheet, CS_ON_HATCH, from, bottom - (from - x), to,
-                          bottom - (to - x));
+            cs_sheet_line(drawing->sheet, layer, from, bottom - (from - x), to, bottom - (to - x));
         }
     }
+}
+
+void cs_draw_hatch(struct cs_drawing *drawing, int left, int right, int top, int bottom)
+{
+    if (right - left < NARROW) {
+        int middle = (left + right) / 2;
+        cs_sheet_line(drawing->sheet, CS_ON_HATCH, middle, top, middle, bottom);
+    }
+    cs_draw_stripes(drawing, CS_ON_HATCH, left, right, top, bottom);
+}
+
+void cs_draw_logo_line(struct cs_drawing *drawing, const char *title)
+{
+    enum { WIDTH = 150 * CS_PIXEL, HEIGHT = 28 * CS_PIXEL };
+    const struct cs_lettering lettering = cs_layer_lettering(CS_ON_SUBTITLE);
+    const bool has_logo = drawing->cover->logo != NULL;
+    const int right = drawing->width - drawing->margin - (has_logo ? WIDTH : 0);
+    const int height = has_logo ? HEIGHT : CS_ROW;
+    cs_sheet_write(drawing->sheet, CS_ON_SUBTITLE, CS_SIDE_LEFT, drawing->margin,
+                   drawing->y + height / 2,
+                   cs_letters_fit(drawing->arena, &lettering, title, right - drawing->margin));
+    if (has_logo) {
+        drawing->sheet->logo = (struct cs_sheet_logo){drawing->cover, right, drawing->y, WIDTH,
+                                                      HEIGHT};
+    }
+    drawing->y += height + 2 * CS_PIXEL;
 }
 
 void cs_draw_tone(struct cs_drawing *drawing, enum cs_tone tone, int left, int right, int y,

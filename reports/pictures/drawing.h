@@ -94,6 +94,13 @@ const char *cs_drawing_clock_note(const struct cs_drawing *drawing);
 void cs_draw_tone(struct cs_drawing *drawing, enum cs_tone tone, int left, int right, int y,
                   const char *note);
 
+/* Slanted lines of a layer across a box; nothing in a narrow one. */
+void cs_draw_stripes(struct cs_drawing *drawing, enum cs_layer layer, int left, int right, int top,
+                     int bottom);
+
+/* A line with a small title, and with the place for the cover's logo at its right. */
+void cs_draw_logo_line(struct cs_drawing *drawing, const char *title);
+
 /* Lines across a box. */
 void cs_draw_hatch(struct cs_drawing *drawing, int left, int right, int top, int bottom);
 
@@ -107,6 +114,7 @@ int cs_legend_place(struct cs_drawing *drawing, struct cs_legend *legend, const 
 void cs_draw_timeline(struct cs_drawing *drawing);
 void cs_draw_outages(struct cs_drawing *drawing);
 void cs_draw_phases(struct cs_drawing *drawing);
+void cs_draw_story(struct cs_drawing *drawing);
 void cs_draw_slide(struct cs_drawing *drawing);
 
 /* Lanes, their axis, legend and marks. `figures` are at the right of each lane,

@@ -27,6 +27,7 @@ const struct cs_look cs_looks[CS_ON_LAYERS] = {
     [CS_ON_DARK_SHADE] = {CS_FORM_BOX, "dark_shade", "#3f6f80", 0, false, NULL},
     [CS_ON_FAINT] = {CS_FORM_BOX, "faint_bar", "#a9bac6", 0, false, NULL},
     [CS_ON_PLATE] = {CS_FORM_BOX, "plate", "#ffffff", 0, false, NULL},
+    [CS_ON_ALARM_EDGE] = {CS_FORM_LINE, "alarm_edge", "#b0241b", 10, false, NULL},
     [CS_ON_GAP] = {CS_FORM_LINE, "gap", "#ffffff", 10, false, NULL},
     [CS_ON_CUT] = {CS_FORM_BOX, "cut", "#ffffff", 0, false, NULL},
     [CS_ON_CUT_EDGE] = {CS_FORM_LINE, "cut_edge", "#788794", 10, false, "4,3"},
@@ -43,6 +44,7 @@ const struct cs_look cs_looks[CS_ON_LAYERS] = {
     [CS_ON_TITLE] = {CS_FORM_TEXT, "title", "#14202b", 17, true, NULL},
     [CS_ON_SUBTITLE] = {CS_FORM_TEXT, "subtitle", "#4a5865", 12, false, NULL},
     [CS_ON_WARNING] = {CS_FORM_TEXT, "warning", "#b0241b", 12, true, NULL},
+    [CS_ON_ALARM] = {CS_FORM_TEXT, "alarm", "#b0241b", 10, true, NULL},
     [CS_ON_HEADING] = {CS_FORM_TEXT, "heading", "#14202b", 11, true, NULL},
     [CS_ON_LABEL] = {CS_FORM_TEXT, "label", "#14202b", 11, false, NULL},
     [CS_ON_FIGURE] = {CS_FORM_TEXT, "figure", "#14202b", 11, true, NULL},
@@ -566,6 +568,24 @@ bool cs_plots_draw(struct cs_plot *plots, size_t count, const struct cs_report_t
     return good;
 }
 
+/* Scripts of an SVG do not run in an image. */
+static void put_with_logo(struct cs_text *out, const struct cs_text *svg,
+                          const struct cs_sheet_logo *logo)
+{
+    const char *end = svg->bytes + svg->length;
+    while (end > svg->bytes && *end != '<') { /* of "</svg>" */
+        end--;
+    }
+    cs_text_add(out, svg->bytes, (size_t)(end - svg->bytes));
+    cs_text_printf(out,
+                   "<image x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" "
+                   "preserveAspectRatio=\"xMaxYMid meet\" xlink:href=\"data:%s;base64,",
+                   logo->left / CS_PIXEL, logo->top / CS_PIXEL, logo->width / CS_PIXEL,
+                   logo->height / CS_PIXEL, logo->cover->logo_type);
+    cs_markup_base64(out, (const unsigned char *)logo->cover->logo, logo->cover->logo_length);
+    cs_text_printf(out, "\"/>\n%s", end);
+}
+
 bool cs_sheet_draw(const struct cs_sheet *sheet, enum cs_picture_type type,
                    const struct cs_picture_words *words, const struct cs_report_tools *tools,
                    struct cs_text *out, struct cs_text *why)
@@ -578,7 +598,9 @@ bool cs_sheet_draw(const struct cs_sheet *sheet, enum cs_picture_type type,
         cs_glyphs_box(&plot.script, tools, &boxes);
     }
     good = good && cs_plots_draw(&plot, 1, tools, why);
-    if (good) {
+    if (good && type == CS_PICTURE_SVG && sheet->logo.cover != NULL) {
+        put_with_logo(out, &plot.file, &sheet->logo);
+    } else if (good) {
         cs_text_add(out, plot.file.bytes, plot.file.length);
     }
     if (good && boxes.length > 0) {

@@ -24,9 +24,10 @@ enum cs_layer {
     CS_ON_SHADE,  /* of a heat map */
     CS_ON_DARK_SHADE,
     CS_ON_FAINT,
-    CS_ON_PLATE, /* behind a text on what is hatched */
-    CS_ON_GAP,   /* lines of the paper's colour between bars */
-    CS_ON_CUT,   /* the same, broad: time that is left out */
+    CS_ON_PLATE,      /* behind a text on what is hatched */
+    CS_ON_ALARM_EDGE, /* of what has stopped */
+    CS_ON_GAP,        /* lines of the paper's colour between bars */
+    CS_ON_CUT,        /* the same, broad: time that is left out */
     CS_ON_CUT_EDGE,
     CS_ON_MARK,                     /* lines of what was done */
     CS_ON_CURVES,                   /* the first of four that differ in their dashes, too */
@@ -38,6 +39,7 @@ enum cs_layer {
     CS_ON_TITLE, /* texts from here on */
     CS_ON_SUBTITLE,
     CS_ON_WARNING, /* what nobody may look at the picture without */
+    CS_ON_ALARM,   /* the same in small letters */
     CS_ON_HEADING,
     CS_ON_LABEL,
     CS_ON_FIGURE, /* a number that matters */
@@ -51,9 +53,16 @@ enum cs_layer {
 
 enum cs_side { CS_SIDE_LEFT, CS_SIDE_MIDDLE, CS_SIDE_RIGHT, CS_SIDES };
 
+/* The place of a cover's logo. gnuplot can't draw it, so it is put onto gnuplot's picture. */
+struct cs_sheet_logo {
+    const struct cs_cover *cover; /* NULL: there is none */
+    int left, top, width, height;
+};
+
 struct cs_sheet {
     struct cs_arena *arena;
     int width, height; /* pixels */
+    struct cs_sheet_logo logo;
     struct cs_text data[CS_ON_LAYERS][CS_SIDES];
 };
 

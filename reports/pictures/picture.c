@@ -21,8 +21,10 @@ static void lay_out(struct cs_drawing *drawing)
     case CS_PICTURE_SLIDE:
         cs_draw_slide(drawing);
         break;
-    case CS_PICTURE_PHASES_BRIEF: /* svg.h draws these */
-    case CS_PICTURE_DESIGN_BRIEF:
+    case CS_PICTURE_STORY:
+        cs_draw_story(drawing);
+        break;
+    case CS_PICTURE_DESIGN_BRIEF: /* svg.h draws these */
     case CS_PICTURE_OWN:
         CS_ASSERT(drawing == NULL); /* never here: gnuplot does not draw them */
         break;

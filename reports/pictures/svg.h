@@ -11,22 +11,13 @@
  * `others`, the first is of an earlier design: what is new or has moved since is marked. */
 bool cs_svg_design(struct cs_text *out, const struct cs_report *report, const char *shows);
 
-/* The pictures of a report's first page, drawn 1:1 in points: `width` wide. They name classes and
- * no colours: page.css has those of a page, cs_svg_brief_style those of paper. Both say false,
- * without anything drawn, where there is nothing to show.
- *
- * The phases of the summary's outage to scale on its clock, with the services' outages below
- * them; what is longer than its target is hatched. */
-bool cs_svg_phases_brief(struct cs_text *out, const struct cs_report *report, int width,
-                         const char *shows);
-
-/* The design at the summary's moment, with what failed and who took over. */
-bool cs_svg_design_brief(struct cs_text *out, const struct cs_report *report, int width,
-                         const char *shows);
+/* The same at the summary's moment, with what failed and who took over. Both are drawn 1:1 in
+ * points. They name classes and no colours: page.css has those of a page, cs_svg_brief_style those
+ * of paper. */
+bool cs_svg_design_brief(struct cs_text *out, const struct cs_report *report, const char *shows);
 
 extern const char cs_svg_brief_style[]; /* a <style> element */
 
-/* Points: the text of a page, and half of it. */
-enum { CS_BRIEF_WIDTH = 504, CS_BRIEF_HALF_WIDTH = 250 };
+enum { CS_BRIEF_WIDTH = 504 }; /* points: the text of a page */
 
 #endif

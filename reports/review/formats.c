@@ -33,5 +33,5 @@ static void write_data(const struct cs_result *result, const struct cs_format *f
 
 struct cs_result cs_review_result(const struct cs_review_report *reports, size_t count)
 {
-    return (struct cs_result){reports, count, NULL, tell, draw, write_data};
+    return (struct cs_result){reports, count, reports->cover, tell, draw, write_data};
 }

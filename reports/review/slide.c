@@ -36,6 +36,10 @@ bool cs_review_slide(const struct cs_review_report *report, enum cs_picture_type
         .title = cs_review_title(arena, report),
         .shows = cover->language->texts[CS_T_REVIEW_SLIDE_SHOWS]};
     struct cs_drawing drawing = cs_drawing_begin(&sheet, &wish, cover, words);
+    if (cover->logo != NULL) {
+        drawing.y += 8 * CS_PIXEL;
+        cs_draw_logo_line(&drawing, "");
+    }
     cs_draw_title(&drawing, summary->headline);
     draw_findings(&drawing, summary);
     cs_draw_end(&drawing);

@@ -25,43 +25,36 @@ const char *cs_review_title(struct cs_arena *arena, const struct cs_review_repor
 
 /* ---- Summary ---- */
 
-/* The verdict counts the errors, or else the warnings. The largest risks may be other findings. */
+/* The verdict in a whole sentence. It counts the errors, or else the warnings. */
 static const char *say_headline(const struct cs_document *document,
                                 const struct cs_review_summary *summary)
 {
-    enum cs_priority counted = summary->verdict == CS_REVIEW_ERRORS ? CS_PRIORITY_ERROR
-                                                                    : CS_PRIORITY_WARNING;
-    size_t others = 0;
-    for (size_t i = 0; i < summary->n_risks; i++) {
-        others += summary->risks[i]->first->check->priority != counted;
-    }
-    return others == 0
-               ? summary->headline
-               : SAID(document,
-                      summary->verdict == CS_REVIEW_SOUND ? CS_T_REVIEW_BUT_RISKS
-                                                          : CS_T_REVIEW_AND_RISKS,
-                      {"headline", summary->headline}, {"count", cs_doc_number(document, others)});
+    static const enum cs_fixed_text texts[2][3] = {
+        {CS_T_REVIEW_PAGE_ERRORS, CS_T_REVIEW_PAGE_WARNINGS, CS_T_REVIEW_PAGE_SOUND},
+        {CS_T_REVIEW_PAGE_REAL_ERRORS, CS_T_REVIEW_PAGE_REAL_WARNINGS,
+         CS_T_REVIEW_PAGE_REAL_SOUND}};
+    const struct cs_design_review *review = summary->review;
+    const size_t errors = review->of[CS_PRIORITY_ERROR];
+    const size_t warnings = review->of[CS_PRIORITY_WARNING];
+    const size_t form = errors > 0 ? 0 : warnings > 0 ? 1 : 2;
+    return form == 2 && review->accepted > 0
+               ? SAID(document, CS_T_SENTENCE, {"text", summary->headline})
+               : SAID(document, texts[review->imported != NULL][form],
+                      {"count", cs_doc_number(document, errors > 0 ? errors : warnings)});
 }
 
 static void add_summary(struct cs_document *document, const struct cs_review_summary *summary)
 {
-    enum { FEW = 5 }; /* so many rows of the table are on the first page */
-    bool is_repeated = true;
-    for (size_t i = 0; i < summary->n_risks && summary->n_rows > FEW; i++) {
-        is_repeated = is_repeated && summary->risks[i]->first < summary->rows[FEW].first;
-    }
-    const bool has_risks = summary->n_risks > 0 &&
-                           (!is_repeated || document->cover->sections.count > 0);
     cs_doc_headline(document, summary->tone, say_headline(document, summary), summary->counts);
-    if (!has_risks) {
+    if (summary->n_risks == 0) {
         return;
     }
     cs_doc_section(document, "risks", CS_T_REVIEW_RISKS);
     cs_doc_recommendations(document);
     for (size_t i = 0; i < summary->n_risks; i++) {
         const struct cs_review_item *risk = summary->risks[i];
-        cs_doc_add(document, risk->found, CS_INK_BOLD, 0);
-        cs_doc_add(document, risk->first_step, CS_INK_PLAIN, 0);
+        cs_doc_add(document, risk->first_step, CS_INK_BOLD, 0);
+        cs_doc_add(document, risk->found, CS_INK_PLAIN, 0);
         cs_doc_add(document,
                    SAID(document, CS_T_REVIEW_RISK_OF, {"severity", risk->severity},
                         {"risk", risk->risk}, {"numbers", risk->numbers}),
@@ -162,7 +155,8 @@ static void add_limits(struct cs_document *document, const struct cs_review_repo
                CS_INK_PLAIN, 0);
     for (size_t i = 0; i < review->n_gaps; i++) {
         cs_doc_add(document,
-                   cs_design_gap_text(document->arena, document->cover->language, &review->gaps[i]),
+                   SAID(document, CS_T_REVIEW_GAP_ASKED, {"subject", review->gaps[i].subject},
+                        {"question", review->gaps[i].question}),
                    CS_INK_PLAIN, 0);
     }
     if (has_costs(review)) {

@@ -24,6 +24,9 @@ const char *cs_domain_content(const struct cs_story *story, const char *domain, 
 /* A setting that is a text: "2022", "Standard (assumed)". NULL: the trace doesn't have it. */
 const char *cs_stated_text(const struct cs_story *story, const char *id, const char *property);
 
+/* The version and edition of an instance: "2019 Enterprise (assumed)"; "" if it has neither. */
+const char *cs_sql_server_text(const struct cs_story *story, const char *instance);
+
 struct cs_design_fact {
     enum cs_fixed_text label; /* "Mirror" */
     const char *text;         /* "Array A, Array B, with a witness" */

@@ -164,6 +164,19 @@ const char *cs_stated_text(const struct cs_story *story, const char *id, const c
                : text;
 }
 
+const char *cs_sql_server_text(const struct cs_story *story, const char *instance)
+{
+    const struct cs_record *set = cs_story_set(story, instance, "Edition", 0);
+    const char *edition = cs_stated_text(story, instance, "Edition");
+    /* One "(assumed)" at the end stands for both. */
+    const char *version = set != NULL && cs_same_text(set->rule, "assumed")
+                              ? set_text(story, instance, "Version")
+                              : cs_stated_text(story, instance, "Version");
+    return cs_arena_printf(story->arena, "%s%s%s", version == NULL ? "" : version,
+                           version != NULL && edition != NULL ? " " : "",
+                           edition == NULL ? "" : edition);
+}
+
 /* "N1, N2, storage Array in Hall; FOREC1 in Shop 1" */
 static const char *assumed_places_text(const struct cs_story *story)
 {

@@ -534,7 +534,7 @@ static void find_no_command(struct finder *finder, struct cs_text *text)
         if (cs_is_verb(record->what, CS_V_SUSPEND_MONITORING)) {
             cs_text_puts(text, finder->story->language->texts[CS_T_NO_SUCH_PAUSE]);
             add(finder, text, record->seq, CS_NOTICE_NO_COMMAND);
-            set_brief(finder, finder->story->language->texts[CS_T_FIRST_NO_COMMAND]);
+            set_brief(finder, finder->story->language->texts[CS_T_TALE_NO_PAUSE]);
             return;
         }
     }

@@ -89,7 +89,7 @@ const char *cs_story_delay(const struct cs_story *story, const struct cs_delay *
     struct cs_text cause = {0};
     cs_text_puts(&cause, "");
     if (delay->blocker.cause != NULL) {
-        cs_story_deed(story, delay->blocker.cause, &cause);
+        cs_story_deed_alone(story, delay->blocker.cause, &cause);
     }
     return cs_delay_text(story, delay, cs_text_keep(story->arena, &cause));
 }

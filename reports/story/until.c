@@ -6,7 +6,6 @@
 #include "outcome/delays.h"
 #include "outcome/index.h"
 #include "outcome/lookup.h"
-#include "reports/language/language.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/replicas.h"
 #include "vocabulary/runbook.h"
@@ -65,59 +64,30 @@ static bool has_other_end(const struct cs_story *story, const struct cs_served *
             cs_delay_like(delays, CS_B_STORAGE_CUT) == NULL);
 }
 
-/* CS_FIXED_TEXTS: the fault is over, or it isn't known what ends it. */
-static enum cs_fixed_text repair_of(const struct cs_story *story, const struct cs_record *fault)
+/* Whether the fault is the only thing that was done, and stays until somebody repairs it. */
+static bool stays(const struct cs_story *story, const struct cs_record *fault)
 {
-    enum cs_verb_id verb = cs_verb_named(fault->what);
-    bool is_of_part = verb == CS_V_FAIL_DISK || verb == CS_V_CORRUPT_VOLUME ||
-                      verb == CS_V_FAIL_NETWORK || verb == CS_V_FAIL_SWITCH ||
-                      verb == CS_V_FAIL_CONTROLLER;
+    const enum cs_verb_id verb = cs_verb_named(fault->what);
     const struct cs_records faults = cs_records_of(story, CS_KIND_FAULT);
-    const struct cs_records actions = cs_records_of(story, CS_KIND_ACTION);
     /* With further faults or work, this one's repair may not be enough. */
     for (size_t i = 0; i < faults.count; i++) {
         if (cs_origin(story, faults.list[i]) != fault && !cs_is_consequence(faults.list[i])) {
-            return CS_FIXED_TEXTS;
+            return false;
         }
     }
-    if (actions.count > 1) {
-        return CS_FIXED_TEXTS;
-    }
-    if (cs_fault_stands(story, fault, story->horizon)) {
-        return verb == CS_V_FAIL_DOMAIN    ? CS_T_UNTIL_POWER
-               : verb == CS_V_CUT_LINK     ? CS_T_UNTIL_LINK
-               : verb == CS_V_FAIL_STORAGE ? CS_T_UNTIL_STORAGE
-               : is_of_part                ? CS_T_UNTIL_PART
-                                           : CS_T_UNTIL_REPAIR;
-    }
-    if (verb == CS_V_POWER_LOSS) {
-        return cs_story_failure_type(story, fault) == CS_AFTER_STORAGE ? CS_T_UNTIL_REPAIR
-                                                                       : CS_T_UNTIL_POWER;
-    }
-    bool hangs = verb == CS_V_HANG_SERVICE || verb == CS_V_HANG_COMPONENT;
-    return hangs && cs_monitoring_id(story) == NULL ? CS_T_UNTIL_RESTART : CS_FIXED_TEXTS;
+    const bool hangs = verb == CS_V_HANG_SERVICE || verb == CS_V_HANG_COMPONENT;
+    return cs_records_of(story, CS_KIND_ACTION).count <= 1 &&
+           (cs_fault_stands(story, fault, story->horizon) || verb == CS_V_POWER_LOSS ||
+            (hangs && cs_monitoring_id(story) == NULL));
 }
 
-const char *cs_outage_until(const struct cs_story *story, const struct cs_served *served,
-                            const struct cs_outage *outage)
+bool cs_outage_awaits_repair(const struct cs_story *story, const struct cs_served *served,
+                             const struct cs_outage *outage)
 {
     const struct cs_record *fault = outage->root;
-    if (story->is_real || !outage->lasts || fault == NULL || fault->kind != CS_KIND_FAULT ||
-        story->horizon - fault->t_us < SETTLED || has_pending(story, false)) {
-        return NULL;
-    }
-    enum cs_fixed_text text = repair_of(story, fault);
-    if (text == CS_FIXED_TEXTS || has_other_end(story, served, outage)) {
-        return NULL;
-    }
-    struct cs_text name = {0};
-    if (text == CS_T_UNTIL_PART) {
-        cs_story_who(story, fault->subject, &name);
-    } else {
-        cs_text_puts(&name, cs_story_name(fault->subject));
-    }
-    return CS_FILLED(story->arena, story->language, text,
-                     {"name", cs_text_keep(story->arena, &name)});
+    return !story->is_real && outage->lasts && fault != NULL && fault->kind == CS_KIND_FAULT &&
+           story->horizon - fault->t_us >= SETTLED && !has_pending(story, false) &&
+           stays(story, fault) && !has_other_end(story, served, outage);
 }
 
 bool cs_outage_is_by_token(const struct cs_story *story, const struct cs_outage *outage)

@@ -4,10 +4,10 @@
 
 #include "reports/story/story.h"
 
-/* The repair that the outage waits for, as a clause in the story's arena: "Room A has power again".
- * NULL: the outage has ended, it may still end by itself, or the trace is of a real cluster. */
-const char *cs_outage_until(const struct cs_story *story, const struct cs_served *served,
-                            const struct cs_outage *outage);
+/* Whether nothing but the repair of its fault will end the outage. False if it has ended, if it may
+ * still end by itself, and for the trace of a real cluster. */
+bool cs_outage_awaits_repair(const struct cs_story *story, const struct cs_served *served,
+                             const struct cs_outage *outage);
 
 /* Whether the cluster will try again what it has given up, after the end of the run. */
 bool cs_retry_is_pending(const struct cs_story *story);

@@ -31,6 +31,14 @@ struct cs_advice_worst {
     bool missed;     /* these failures still miss a target, of any service */
 };
 
+/* How a target for outages fares with a procedure. */
+struct cs_procedure_target {
+    const char *subject; /* "client/Log in" */
+    cs_time limit;
+    cs_time longest;     /* outage of the run that `after` is of */
+    size_t misses, runs; /* so many of its repetitions missed the target */
+};
+
 enum cs_advice_kind {
     CS_ADVICE_CHANGE, /* was simulated, and reduces the downtime */
     /* A value is assumed, and whether a target is met depends on it. `before` and `after` are the
@@ -66,16 +74,19 @@ struct cs_advice {
     const char *service;
     cs_time before, after; /* its total downtime in the run (campaign: a year) */
     cs_time planned;       /* of a procedure: no service has more in 19 of 20 runs */
-    cs_time saved;         /* the same for all services or roles together */
-    size_t fixes;          /* so many missed targets are met */
-    bool overlaps;         /* a campaign with it exceeds a limit, but only when failures overlap */
-    double doubt;          /* share of plausible cases that miss its tightest met target; 0: few */
-    const char *effect;    /* "Log in: 3 min 12 s instead of 33 min 9 s" */
-    const char *drawback;  /* a sentence */
-    const char *unhelped;  /* sentences: lost data, equals of the service that stay down; NULL */
-    bool has_own_replay;   /* of a weak point: the figures are for its failure with the repair */
-    bool trades_data;      /* it ends the outage, but then a target for data loss is missed */
-    bool saves_data;       /* the run loses data only without the change */
+    const struct cs_procedure_target *targets; /* of a procedure: those that apply to it */
+    size_t n_targets;
+    bool still_lasts;   /* of a run: with the change, the service is still unavailable at its end */
+    cs_time saved;      /* the same for all services or roles together */
+    size_t fixes;       /* so many missed targets are met */
+    bool overlaps;      /* a campaign with it exceeds a limit, but only when failures overlap */
+    double doubt;       /* share of plausible cases that miss its tightest met target; 0: few */
+    const char *effect; /* "Log in: 3 min 12 s instead of 33 min 9 s" */
+    const char *drawback; /* a sentence */
+    const char *unhelped; /* sentences: lost data, equals of the service that stay down; NULL */
+    bool has_own_replay;  /* of a weak point: the figures are for its failure with the repair */
+    bool trades_data;     /* it ends the outage, but then a target for data loss is missed */
+    bool saves_data;      /* the run loses data only without the change */
     /* Makes the change when added to the command; quoted for a shell. "": there is nothing to
      * change. */
     const char *option;

@@ -382,6 +382,7 @@ static void recommend(struct advisor *advisor, const struct cs_trial *trial, siz
     advice.service = service.served->told->id;
     advice.before = service.served->total;
     advice.after = trial->downtime[place].total;
+    advice.still_lasts = trial->downtime[place].lasts;
     advice.saved = trial->saved;
     advice.effect = effect_on(advisor, service, trial->downtime[place]);
     advice.unhelped = say_unhelped(advisor, trial, place);

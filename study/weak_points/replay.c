@@ -303,12 +303,13 @@ static void explain_delay(const struct cs_weak_search *search, const struct cs_o
     const struct cs_weak_step *last = &finding->steps[finding->n_steps - 1];
     bool is_of_last = delay->blocker.cause != NULL && delay->blocker.cause->t_us >= last->at;
     finding->cause = delay->kind;
-    finding->reason = cs_delay_text(story, delay,
-                                    single_of(search, is_of_last ? last : finding->steps)->words);
+    const char *cause = single_of(search, is_of_last ? last : finding->steps)->words;
     const bool is_bare = delay->blocker.reason == CS_B_FAULT; /* the title has it */
-    if (is_bare && finding->outages->lasts) {
-        finding->reason = story->language->texts[CS_T_FINDING_UNHANDLED];
-    }
+    finding->reason = is_bare ? CS_FILLED(story->arena, story->language,
+                                          finding->outages->lasts ? CS_T_FINDING_UNHANDLED
+                                                                  : CS_T_FINDING_FURTHER_CAUSE,
+                                          {"cause", cause})
+                              : cs_delay_text(story, delay, cause);
     const struct cs_pool_result pool = cs_pool_find(story, outages);
     if (pool.failed < 2 || pool.not_replaced == 0) {
         return;

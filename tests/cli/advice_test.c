@@ -294,7 +294,8 @@ Test(advice, never_lowers_heartbeats_below_what_microsoft_recommends)
 Test(advice, fits_no_limit_to_the_scripted_crashes)
 {
     expect_titles(LIBRARY "xprotect/xp-six-hour-threshold.json",
-                  "Alert on event 1254, and start the role Management Server manually\n");
+                  "Raise an alert when the cluster gives up (event 1254), and have an operator "
+                  "start the Management Server\n");
     expect_titles(LIBRARY "services/service-crash-twice.json", "");
 }
 
@@ -439,7 +440,7 @@ Test(advice, says_which_single_failures_a_change_makes_worse)
     cJSON_Delete(run);
     struct outcome *outcome = shell(
         PAUSE "--full --report r.md | tr -s ' \n' ' ' >t; "
-              "grep -c 'It makes [0-9][0-9]* single failures\\|It makes one single' t r.md");
+              "grep -c 'It makes [0-9one]* \\(single\\|other\\) failure' t r.md");
     cr_expect_str_eq(outcome->out, "t:1\nr.md:2\n", "%s%s", outcome->out, outcome->err);
     free(outcome);
 }
@@ -516,12 +517,12 @@ Test(advice, has_the_price_if_the_design_says_what_a_change_costs)
     "@ run " LIBRARY "designs/two-node.json --runs 5 --report r.md "                               \
     "--fault 'FailNetwork iSCSI' --fault 'RepairNetwork iSCSI after 20m' "
     struct outcome *outcome = shell(CRASHES "--set 'Costs={\"Networks\":\"EUR 1,200\"}' >t; "
-                                            "grep -o 'Costs EUR 1,200[.]' r.md | uniq; " CRASHES
+                                            "grep -o 'costs EUR 1,200[.]' r.md | uniq; " CRASHES
                                             "--set 'Costs.Networks=80,50 CHF' >t; "
-                                            "grep -o 'Costs 80,50 CHF[.]' r.md | uniq; " CRASHES
-                                            ">t; grep -c 'Costs ' r.md");
-    cr_expect_str_eq(outcome->out, "Costs EUR 1,200.\n"
-                                   "Costs 80,50 CHF.\n0\n");
+                                            "grep -o 'costs 80,50 CHF[.]' r.md | uniq; " CRASHES
+                                            ">t; grep -c 'It costs ' r.md");
+    cr_expect_str_eq(outcome->out, "costs EUR 1,200.\n"
+                                   "costs 80,50 CHF.\n0\n");
     free(outcome);
     outcome = shell(CRASHES "--set 'Costs={\"RestartThreshol\":1,\"Networks\":\"dear\"}' 2>&1");
     cr_expect_eq(outcome->status, 2);

@@ -270,7 +270,7 @@ Test(architectures, assess_names_the_risk_of_a_pair_and_guesses_no_cost)
     expect_has(CLUSTER ASSESS "--target 'Log in=99.96%' --width 900 >o; tr -s ' ' <o", 0,
                "Standard 5 purchases and work 1 of 1\n Failover pair, 1 change Express 2 purchases "
                "and work 1 of 1\n");
-    expect_has("cat o", 0, "A network failure can lose changes by split brain");
+    expect_has("cat o", 0, "both servers may become active and lose changes");
 }
 
 Test(architectures, assess_changes_it_if_that_is_cheaper)

@@ -47,7 +47,7 @@ Test(branches, a_step_names_the_places_that_the_saved_design_has)
     expect_has("printf 'Room,Recorder,Standby\\nEast,R1,FO1\\nEast,R2,FO1\\nWest,R3,\\n' >t.csv; "
                "@ init design d.json --recorders t.csv --template failover-pair 2>e; " ASSESS
                "'Recording=room 5m' --save new.json",
-               1, "2 more computers (1 in East and 1 in West)");
+               1, "2 more computers for that (1 in East and 1 in West)");
     expect_is(
         "jq -c '[.Computers[] | select(.Name | test(\"FOREC\")).FaultDomain] | sort' new.json", 0,
         "[\"East\",\"West\"]\n");

@@ -32,12 +32,12 @@ Test(control_room, run_gives_the_result_for_each_site)
 {
     static const char said[] =
         "In Site A, they would lose the video of 2 of 4 recording servers. In Site B, they would "
-        "lose log-in for the rest of the run, and a target would be missed.";
+        "lose log-in for the rest of the test, and a target would be missed.";
     expect_has(SITES("") CUT, 0, said);
     expect_has(SITES("") CUT "--json", 0, said);
     expect_has(SITES("") CUT "--quiet --report r.md >/dev/null && cat r.md", 0, said);
     expect_has(SITES("--control-room A") CUT, 0, "Video from 2 of 4 servers is still unavailable");
-    expect_has(SITES("--control-room B") CUT, 1, "Nobody can log in until the link is repaired.");
+    expect_has(SITES("--control-room B") CUT, 1, "nobody can log in until it is repaired.");
     expect_has(SITES("--control-room A,B") CUT, 1, "Log-in at OPS2 misses its target");
     expect_has(SITES("") CUT "--trace t.jsonl >/dev/null && @ report t.jsonl -o r.md && cat r.md",
                0, "assumes that OPS1 reaches both sides");
@@ -70,7 +70,7 @@ Test(control_room, a_cut_link_without_an_outage_calls_for_a_second_route)
 Test(control_room, nobody_can_log_in_only_if_that_holds_for_all_workstations)
 {
     expect_has(SITES("--control-room A,B") RUN("FailDomain Site A") "| cat", 0,
-               "has power again. Operators at OPS2 can log in again");
+               "Operators at OPS2 can log in again");
     expect_has(RUN("Crash OPS1") "| cat", 0, "Log-in at OPS1 is unavailable for");
-    expect_has(RUN("FailStorage") "| cat", 0, "Nobody can log in until");
+    expect_has(RUN("FailStorage") "| cat", 0, "nobody can log in until");
 }

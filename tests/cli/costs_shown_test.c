@@ -20,7 +20,7 @@ Test(costs_shown, a_witness_has_its_price_in_any_place)
 Test(costs_shown, a_review_prices_its_advice_in_the_document)
 {
     expect_is(PORT "@ check d.json --report r.md >o; grep -c 'to a third place (EUR 800)' r.md", 0,
-              "1\n");
+              "2\n");
 }
 
 #define CLUSTER_AND_PAIR                                                                           \
@@ -33,7 +33,7 @@ Test(costs_shown, a_comparison_prices_the_equipment_that_differs)
     expect_has(CLUSTER_AND_PAIR
                "@ compare a.json b.json --years 20 --width 900 | tr -s ' ' | tee o",
                0, "shared storage (EUR 20,000), heartbeat network (EUR 400) EUR 20,400\n");
-    expect_has("cat o", 0, "failover licence (EUR 4,500) EUR 4,500\nB: A network failure can lose");
+    expect_has("cat o", 0, "failover licence (EUR 4,500) EUR 4,500\nB: If the network fails, both");
 }
 
 Test(costs_shown, an_owned_design_needs_no_equipment)

@@ -38,7 +38,7 @@ Test(first_reading, a_what_if_has_one_headline_in_every_format)
     expect_is("@ run " CS_SOURCE_DIR
               "/scenarios/xprotect-configuration/xp-configuration-paused.json "
               "--report r.md --report r.json" WIDE " >s; jq -r .summary.headline r.json >j; "
-              "grep -l 'With the recommended procedure, plan for' s j r.md",
+              "grep -l 'With the right procedure, a configuration change' s j r.md",
               0, "s\nj\nr.md\n");
 }
 
@@ -96,7 +96,7 @@ Test(first_reading, a_standby_for_an_edition_without_failover_recording_has_a_wa
 Test(first_reading, weak_points_names_the_data_at_risk_without_a_target_for_it)
 {
     expect_has(INIT("--template failover-pair") "@ weak-points d.json --single-only" WIDE, 0,
-               "can lose changes by split brain, unless a heartbeat cable takes another route");
+               "may become active and lose changes. A separate cable prevents this.");
     expect_has(INIT("--template xprotect --nodes S") "@ weak-points d.json --single-only" WIDE, 0,
                "The databases can lose 24 h of changes. Cause: ");
 }
@@ -105,7 +105,7 @@ Test(first_reading, an_assessment_names_a_split_brain_among_the_remaining_risks)
 {
     expect_has(INIT("--template failover-pair") "@ assess d.json --years 20 --target 'Log in=99%' "
                                                 "--report r.md >o; grep -A9 '^## Remaining' r.md",
-               0, "can lose changes by split brain");
+               0, "may become active and lose changes");
 }
 
 Test(first_reading, a_met_target_for_data_says_nothing_about_an_outage)
@@ -154,7 +154,7 @@ Test(first_reading, weak_points_says_how_often_to_back_up)
 Test(first_reading, an_outage_that_ends_with_the_return_of_a_disk_says_so)
 {
     expect_has("@ run " CS_SOURCE_DIR "/scenarios/xprotect/xp-disk-lost.json --runs 1" WIDE, 0,
-               "manual action: disk Data is available again with all its data; role");
+               "We assumed that the repair takes 30 min. An operator then starts ");
 }
 
 Test(first_reading, a_comparison_says_how_often_an_uncertain_target_is_met)
@@ -162,7 +162,7 @@ Test(first_reading, a_comparison_says_how_often_an_uncertain_target_is_met)
     expect_has(INIT("--template xprotect --nodes S") "@ compare d.json --target 'Log in=99.9%' "
                                                      "--with Failures.ServerHardware.Repair=4h "
                                                      "--years 300" WIDE,
-               0, "Met, uncertain (met in ");
+               0, "Probably met (in ");
 }
 
 Test(first_reading, a_document_without_xprotect_does_not_cite_its_guide)
@@ -224,10 +224,11 @@ Test(first_reading, a_procedure_is_planned_with_more_than_one_run)
 {
     expect_is("@ run " CS_SOURCE_DIR
               "/scenarios/xprotect-configuration/xp-configuration-paused.json "
-              "--json | jq '(.recommendations[0].effect | "
+              "--report r.md --json | jq -r '(.recommendations[0].effect | "
               "capture(\"for (?<own>[^.]*).*within (?<most>.*)\")) as $e | "
-              "$e.own != $e.most and (.summary.headline | contains($e.most))'",
-              0, "true\n");
+              "select($e.own != $e.most) | \"Plan for \" + $e.most' >most; "
+              "sed 's/\xc2\xa0/ /g' r.md | grep -cFf most",
+              0, "1\n");
 }
 
 Test(first_reading, a_what_if_lasts_until_its_limit_is_decided)
@@ -435,7 +436,7 @@ Test(first_reading, a_met_target_does_not_cover_lost_data)
 Test(first_reading, advice_says_what_becomes_of_lost_data)
 {
     expect_is(SPLIT_PAIR "@ run s.json --report r.md" WIDE
-                         " >s; grep -l ', and the databases lose no data' s r.md",
+                         " >s; grep -l 'databases \\(then \\)\\?lose no data' s r.md",
               0, "s\nr.md\n");
 }
 
@@ -454,7 +455,7 @@ Test(first_reading, video_needs_a_session_at_each_workstation)
 Test(first_reading, a_run_without_advice_says_so)
 {
     expect_has(CONTROL_ROOMS "@ run d.json --fault 'PowerLoss A1'" WIDE, 0,
-               "No change is recommended");
+               "We found no change that shortens this outage");
 }
 
 Test(first_reading, the_diagram_of_a_pair_has_its_direct_cable)
@@ -487,7 +488,7 @@ Test(first_reading, an_impossible_procedure_has_the_outage_of_the_real_one)
     expect_has("@ run " CS_SOURCE_DIR
                "/scenarios/xprotect-configuration/xp-configuration-paused.json "
                "--report r.md >o; grep -m1 'downtime\\|log.in' r.md",
-               0, "recommended procedure, plan for 5");
+               0, "right procedure, a configuration change stops log-in for 3 min");
 }
 
 Test(first_reading, an_incident_begins_with_the_downtime_of_users)

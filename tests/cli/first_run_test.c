@@ -97,7 +97,7 @@ Test(first_run, a_long_path_costs_no_answer)
         "/scenarios/xprotect/xp-disk-lost.json $far; "
         "@ run $far/xp-disk-lost.json --runs 10 | sed '/^Show/,$d' >far.txt; "
         "cd $far; @ run xp-disk-lost.json --runs 10 | sed '/^Show/,$d' | diff - ../../far.txt; "
-        "grep -c ^Nobody ../../far.txt");
+        "grep -c 'nobody can log in' ../../far.txt");
     cr_expect_str_eq(outcome->out, "1\n", "%s", outcome->out);
     free(outcome);
 }
@@ -108,10 +108,8 @@ Test(first_run, names_every_service_and_every_cause)
                                     "/scenarios/xprotect/xp-node-restart.json --runs 10");
     cr_expect_null(strstr(outcome->out, " more "), "%s", outcome->out);
     cr_expect_not_null(strstr(outcome->out, "Configuration, Reports, Logging"), "%s", outcome->out);
-    cr_expect_not_null(
-        strstr(outcome->out,
-               "Cluster1 is shut down and restarted. Cluster2 is shut down and restarted."),
-        "%s", outcome->out);
+    cr_expect_not_null(strstr(outcome->out, "If Cluster1 and Cluster2 are restarted, "), "%s",
+                       outcome->out);
     free(outcome);
 }
 

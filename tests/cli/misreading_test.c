@@ -32,11 +32,11 @@ Test(misreading, the_other_control_room_goes_on)
     expect_is(
         TWO_CONTROL_ROOMS RUN
         "--fault 'FailDomain Room B' " FIND
-        "-e 'again. Operators at OPS1 can still log in' -e '^| [A-Za-z ]* at OPS2' "
+        "-e 'Operators at OPS1 can still log in' -e '^| [A-Za-z ]* at OPS2' "
         "-e 'the other 2 servers |' -e 'Smart Client OPS' -e 'until the end: Live and playback "
         "at OPS2'",
         0,
-        "again. Operators at OPS1 can still log in\n| Log in at OPS2\nthe other 2 servers "
+        "Operators at OPS1 can still log in\n| Log in at OPS2\nthe other 2 servers "
         "|\nuntil the end: Live and playback at OPS2\n");
 }
 
@@ -44,11 +44,11 @@ Test(misreading, an_outage_that_an_operator_can_end_does_not_wait_for_power)
 {
     expect_is("@ init design d.json --recovery-site >o; "
               "@ run d.json --report r.md --fault 'FailDomain Site A' " FIND
-              "-e 'has power again' -e 'Recover with forced quorum' -e 'run. Still unavailable'",
+              "-e 'the power is back' -e 'Recover with forced quorum' -e 'run. Still unavailable'",
               0, "Recover with forced quorum\n");
     expect_is(INIT "--rooms 2 --no-mirror --witness disk >o; " RUN
-                   "--fault 'FailDomain Room A' " FIND "'log in until Room A has power'",
-              0, "log in until Room A has power\n");
+                   "--fault 'FailDomain Room A' " FIND "'log in until then'",
+              0, "log in until then\n");
 }
 
 #define AT_ONE_PRICE                                                                               \
@@ -124,7 +124,7 @@ Test(misreading, no_text_refers_to_a_section_that_is_left_out)
     expect_is(INIT ">o; for w in Terms 'Assumptions that matter'; do " RUN
                    "--fault 'PowerLoss N1' --without \"$w\" " FIND
                    "-c 'Assumptions that matter'; done",
-              1, "2\n0\n");
+              1, "1\n0\n");
 }
 
 Test(misreading, measured_and_mixed_durations_are_in_words)
@@ -151,8 +151,8 @@ Test(misreading, a_takeover_after_the_repair_is_no_replacement)
 
 Test(misreading, a_takeover_that_waits_for_dns_says_so)
 {
-    expect_is(TWO_SITES RUN "--fault 'FailDomain Site A' " FIND "'stayed in the DNS cache'", 0,
-              "stayed in the DNS cache\n");
+    expect_is(TWO_SITES RUN "--fault 'FailDomain Site A' " FIND "'stays in the DNS cache'", 0,
+              "stays in the DNS cache\n");
 }
 
 Test(misreading, a_target_for_video_says_that_it_ignores_single_servers)
@@ -190,8 +190,8 @@ Test(misreading, an_outage_without_an_end_has_no_price_per_minute)
 {
     expect_is(INIT
               "--recording-servers 2 >o; @ run d.json --runs 2 --set 'Costs.standby=EUR 7,000' "
-              "--fault 'PowerLoss REC2' --report r.md " FIND "'Costs EUR 7,000.' | sort -u",
-              0, "Costs EUR 7,000.\n");
+              "--fault 'PowerLoss REC2' --report r.md " FIND "'It costs EUR 7,000.' | sort -u",
+              0, "It costs EUR 7,000.\n");
 }
 
 Test(misreading, failed_video_storage_is_no_stopped_service)
@@ -295,7 +295,7 @@ Test(misreading, services_with_the_same_causes_share_a_table)
 
 Test(misreading, futile_retries_count_as_waiting_for_the_repair)
 {
-    expect_is(INIT ">o; " RUN LONG_REPAIR FIND "'3:00:00 set by the test' | uniq | wc -l", 0,
+    expect_is(INIT ">o; " RUN LONG_REPAIR FIND "'We chose 3 h as the time' | uniq | wc -l", 0,
               "1\n");
 }
 
@@ -370,8 +370,8 @@ Test(misreading, a_target_for_one_recorder_does_not_vanish)
 Test(misreading, nodes_that_leave_together_share_a_step)
 {
     expect_is(INIT "--recovery-site >o; " RUN "--fault 'FailDomain Site A' " FIND
-                   "-e 'no longer a cluster member' -e 'The same for N2 and N3'",
-              0, "no longer a cluster member\nThe same for N2 and N3\n");
+                   "-e 'no longer a cluster member' -e 'The same happens to N2 and N3'",
+              0, "no longer a cluster member\nThe same happens to N2 and N3\n");
 }
 
 Test(misreading, a_table_of_architectures_has_the_chance_of_a_met_target)

@@ -177,11 +177,11 @@ Test(no_cluster, a_run_tells_each_fault_of_a_takeover_and_what_never_worked)
         "${1:+\"$1\"} ${2:+\"$2\"} $3 $4 "
         "| tr -s '\\n ' ' '; }; said --fault 'PowerLoss REC1 after 5m' | "
         "grep -o 'fails. REC1 loses power. Failover'; said --fault 'PowerLoss FOREC1 after 5m' "
-        "--set XProtect.ShutdownOnStorageFailure=true | grep -o 'server was available for'; "
+        "--set XProtect.ShutdownOnStorageFailure=true | grep -o 'server is available for'; "
         "said --set 'XProtect.Components[Event Server].ManagementServer=null' 2>o | "
         "grep -o 'alarms are unavailable even without a failure'",
         0,
-        "fails. REC1 loses power. Failover\nserver was available for\n"
+        "fails. REC1 loses power. Failover\nserver is available for\n"
         "alarms are unavailable even without a failure\n");
 }
 

@@ -74,19 +74,19 @@ static void expect_found(const char *arguments, const char *obstacles, const cha
 Test(obstacles, name_what_kept_a_service_from_returning)
 {
     expect_found(GUIDE PASSWORD "--fault 'PowerLoss Cluster1 after 5m'", "password-expired ",
-                 "TESTDOMAIN\\xprotect had expired, so the " MANAGER " could not start");
+                 "TESTDOMAIN\\xprotect has expired, so the " MANAGER " cannot start");
     expect_found(GUIDE "--fault 'FailDisk Data'", "shared-storage ", "All nodes use disk Data");
     expect_found(GUIDE "--fault 'FailNetwork Public'", "shared-network ", "network Public");
     expect_found(GUIDE "--fault 'FailDisk Quorum' --fault 'PowerLoss Cluster1 after 1m'",
-                 "quorum-lost ", "lost quorum");
+                 "quorum-lost ", "loses its majority");
     expect_found(GUIDE "--fault 'HangService " MANAGER "'", "unseen-hang ", "No health check");
     expect_found(GUIDE "--fault 'Suspend-ClusterNode Cluster2' --fault 'PowerLoss Cluster1'",
-                 "node-paused ", "Cluster2 was paused");
+                 "node-paused ", "Cluster2 is paused");
     expect_found(LIBRARY "xprotect/xp-iis-rapid-fail.json", "unmonitored ",
-                 "rapid-fail protection of IIS stopped the Identity Provider on Cluster1");
+                 "rapid-fail protection of IIS stops the Identity Provider on Cluster1");
     expect_found(GUIDE "--fault 'DamageDatabase Surveillance'", "database-damaged ", "restore");
     expect_found(LIBRARY "xprotect/xp-six-hour-threshold.json", "failover-limit retry-wait ",
-                 "failover limit (2 in 6 h)");
+                 "failover limit allows only two in 6 hours");
     expect_found(GUIDE "--fault FailStorage --fault 'RepairStorage after 5m'",
                  "shared-storage retry-wait ", "after the repair");
 }

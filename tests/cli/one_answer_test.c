@@ -187,7 +187,7 @@ Test(one_answer, a_miss_that_needs_two_changes_points_to_assess)
         "jq '.SqlServer.AvailabilityGroups[0].Replicas[] += {AvailabilityMode: "
         "\"ASYNCHRONOUS_COMMIT\", FailoverMode: \"MANUAL\"}' d.json >e.json; "
         "@ run e.json --fault 'PowerLoss N1' --set 'Assessment.Forbid=[runbook]' --width 900",
-        1, "(clustersim assess) also tries combinations");
+        1, "an assessment of the design can find it");
     expect_is("@ assess e.json --years 20 --forbid node --width 900 | grep -o -e 'New warning' -e "
               "'Use a file share "
               "witness' | head -1",

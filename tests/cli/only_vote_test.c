@@ -8,7 +8,8 @@
 Test(only_vote, its_crash_violates_no_documented_outcome)
 {
     expect_status(INIT, 0);
-    expect_has("@ run d.json --fault 'Crash N1' --width 900", 0, "The cluster lost quorum");
+    expect_has("@ run d.json --fault 'Crash N1' --width 900", 0,
+               "The cluster loses its majority of votes");
 }
 
 /* 2,000 simulated years give 16 s a year. With equal shares for both nodes it would be 56 s. */

@@ -51,10 +51,10 @@ Test(operations, support_hours_delay_all_repairs)
 Test(operations, nodes_that_are_up_before_their_storage_get_advice)
 {
 #define COLD_START "@ run d.json --fault SitePower --fault 'RestoreSitePower after 20m' --runs 2 "
-    expect_has(XPROTECT QUIET COLD_START "--width 900", 0, "Nodes were up before storage Array");
+    expect_has(XPROTECT QUIET COLD_START "--width 900", 0, "nodes are up before storage Array");
     expect_has(COLD_START "--json | jq -r '.recommendations[].id'", 0, "start-order\n");
-    expect_lacks(COLD_START "--width 900 --set Storage.StartTime=0s", 0, "All services recovered",
-                 "Nodes were up before");
+    expect_lacks(COLD_START "--width 900 --set Storage.StartTime=0s", 0, "All services work again",
+                 "nodes are up before");
 }
 
 Test(operations, the_operator_changes_votes_and_required_secondaries_and_restores_them)
@@ -94,11 +94,11 @@ Test(operations, in_a_pair_a_general_fault_stays_with_the_computer_that_it_names
 Test(operations, a_clustered_service_and_an_address_can_be_named_and_a_failed_start_is_explained)
 {
     expect_has(XPROTECT QUIET RUN_WITH("--fault 'BlockService N1 Management Server'"), 0,
-               "No health check noticed that the Management Server served nobody.");
-    expect_has(RUN_WITH("--fault 'BlockService VMS IP'"), 0, "served nobody");
+               "No health check notices that the Management Server serves nobody.");
+    expect_has(RUN_WITH("--fault 'BlockService VMS IP'"), 0, "serves nobody");
     expect_has(RUN_WITH("--fault 'BreakClusterService N2' --fault 'Restart-Computer N2 after 1m' "
                         "--fault 'PowerLoss N1 after 20m'"),
-               0, "The Cluster service of N2 could not be started.");
+               0, "The Cluster service of N2 cannot be started.");
 }
 
 Test(operations, a_generated_power_failure_follows_the_start_time_of_the_storage)
@@ -126,14 +126,14 @@ Test(operations, advice_for_a_service_that_serves_nobody_depends_on_what_ends_th
                  "Recommendation: ", "a restart does not");
     expect_has(RUN_WITH("--fault 'BlockService N2 SQL Server'"), 0,
                "SQL Server on N2 cannot serve");
-    expect_lacks(RUN_WITH("--fault 'BlockService VMS IP'"), 0, "served nobody", "leads to a node");
+    expect_lacks(RUN_WITH("--fault 'BlockService VMS IP'"), 0, "serves nobody", "leads to a node");
 }
 
 Test(operations, a_start_before_the_storage_is_up_is_neither_advised_nor_credited)
 {
     expect_has(XPROTECT QUIET COLD_START "--width 900", 0, "once the storage has started");
     expect_lacks(COLD_START "--width 900 --fault 'Start-ClusterGroup SQL Server after 2m'", 0,
-                 "All services recovered 5", "manual action");
+                 "All services work again 5", "An operator then starts");
     expect_has(COLD_START "--width 900 --fault 'Start-ClusterGroup SQL Server after 15m'", 0,
-               "after manual action: role SQL Server");
+               "an operator starts SQL Server");
 }

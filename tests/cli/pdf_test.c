@@ -12,14 +12,14 @@
 
 Test(pdf, the_answer_is_on_the_first_page)
 {
-    expect_has(
-        "@ report " TRACE " -o o.pdf --title 'Failover of the VMS' --customer Harbour "
-        "--author 'A. Writer' --confidentiality 'For one reader' && "
-        "pdftotext -l 1 o.pdf -" WORDS,
-        0,
-        "The cluster did not behave as documented The Management Server is unavailable for 38 s.");
+    expect_has("@ report " TRACE " -o o.pdf --title 'Failover of the VMS' --customer Harbour "
+               "--author 'A. Writer' --confidentiality 'For one reader' && "
+               "pdftotext -l 1 o.pdf -" WORDS,
+               0,
+               "The cluster did not behave as documented. If Cluster1 loses power, the Management "
+               "Server is unavailable for 38 s.");
     expect_has("pdftotext -l 1 o.pdf -" WORDS, 0, "Harbour A. Writer");
-    expect_has("pdftotext -l 1 -layout o.pdf -" WORDS, 0, "Role This run");
+    expect_has("pdftotext -l 1 -layout o.pdf -" WORDS, 0, "Role Outage");
     /* Head and foot of a later page. */
     expect_has("pdftotext -f 2 -l 2 -layout o.pdf - | head -1" WORDS, 0,
                "Failover of the VMS Harbour");
@@ -65,7 +65,7 @@ Test(pdf, it_says_what_it_is)
     /* The contents lead to sections, and so do the bookmarks. */
     expect_is("grep -a -c '/Subtype /Link' o.pdf; grep -a '/Title (' o.pdf | wc -l; "
               "pdfinfo -dests o.pdf | grep -c 'p[0-9]'; pdfinfo -dests o.pdf | grep -c '  0  842'",
-              1, "35\n24\n23\n0\n");
+              1, "35\n25\n24\n0\n");
     /* The others lead to the pages of sources. */
     expect_is("grep -a '/URI (' o.pdf | sort -u | grep -c '(https://[a-z]*.microsoft.com/'", 0,
               "13\n");
@@ -172,7 +172,7 @@ Test(pdf, without_gnuplot_it_says_where_pictures_would_be)
     expect_says("mkdir none; PATH=$PWD/none @ report " TRACE " --full -o o.pdf", 0,
                 "clustersim: o.pdf was written without pictures: ");
     expect_is("pdftotext o.pdf -" WORDS " | grep -o 'This picture could not be drawn' | wc -l", 0,
-              "1\n");
+              "2\n");
     expect_has("pdftotext o.pdf -" WORDS, 0, "Services run only on running machines");
 }
 

@@ -7,15 +7,14 @@
 
 #define RUN(name) "@ run " CS_SOURCE_DIR "/scenarios/" name ".json --runs 1 "
 
-/* The texts of a picture of the first page, one after the other: the timeline is 1, the design 2.
- */
-#define TEXTS(number)                                                                              \
-    "--short --report r.html >t; grep '^<[lrt].*b-' r.html | sed -n " #number "p | "               \
+/* The texts of the diagram, one after the other. */
+#define TEXTS                                                                                      \
+    "--short --report r.html >t; grep '^<[lrt].*b-' r.html | sed -n 1p | "                         \
     "sed 's,<title>[^<]*</title>,,g; s,<[^>]*>, ,g' | tr -s ' ' >texts; cat texts"
 
 Test(true_pictures, a_role_that_failed_on_both_nodes_did_not_take_over)
 {
-    expect_has(RUN("xp-disk-lost") TEXTS(2), 0, "Cluster2 SQL Server Failed on both nodes");
+    expect_has(RUN("xp-disk-lost") TEXTS, 0, "Cluster2 SQL Server Failed on both nodes");
     expect_has("cat texts", 0, "Data Disk failed");
     expect_lacks("cat texts", 0, "Data Disk failed", "Took over");
     expect_has(
@@ -24,10 +23,11 @@ Test(true_pictures, a_role_that_failed_on_both_nodes_did_not_take_over)
         0, "[\"failed\",\"Failed on both nodes\",\"Cluster2\"]");
 }
 
-Test(true_pictures, phases_have_their_own_names_and_lengths)
+Test(true_pictures, a_failed_part_without_a_box_is_named)
 {
-    expect_has(RUN("xp-disk-lost") TEXTS(1), 0, "Wait for repair 30:00, wait for operator 2:00");
-    expect_has(RUN("xp-configuration-paused") TEXTS(1), 0, "Server Configurator runs");
+    expect_has("@ init design d.json --template xprotect --switches 2 >o; @ run d.json --runs 1 "
+               "--fault 'FailSwitch Public SW1' " TEXTS,
+               0, "Failed: switch Public SW1");
 }
 
 Test(true_pictures, the_clock_begins_with_the_first_failure)
@@ -41,7 +41,7 @@ Test(true_pictures, name_and_draw_a_missed_target_and_say_whom_they_are_for)
 {
     expect_has(RUN("xp-disk-lost") "--target 'Log in=3m' --customer Ortega --confidentiality "
                                    "Secret --report x.slide.svg --keep k >t; cat k/*",
-               0, "Log in (target 3 min)");
+               0, "misses its target of 3");
     expect_has("cat k/*", 0, "$missed_left");
     expect_has("cat k/*", 0, "Ortega \xc2\xb7 Secret");
     expect_lacks("cat k/*", 0, "Ortega", "Expectations were not met");
@@ -53,16 +53,16 @@ Test(true_pictures, name_and_draw_a_missed_target_and_say_whom_they_are_for)
 
 Test(true_pictures, rooms_have_their_machines_and_say_what_failed)
 {
-    expect_has(IN_ROOMS("PowerLoss Room A") TEXTS(2), 0, "Room A No power");
-    expect_has("cat texts", 0, "REC1, REC3 \xe2\x80\xa6 3 recording servers");
-    expect_has("cat texts", 0, "FOREC1 Failover In use");
+    expect_has(IN_ROOMS("PowerLoss Room A") TEXTS, 0, "Room A No power");
+    expect_has("cat texts", 0, "REC1, REC3, REC5 3 recording servers");
+    expect_has("cat texts", 0, "FOREC1 failover recording server In use");
     expect_has("cat texts", 0, "Control room");
-    expect_has(IN_ROOMS("CutLink Room A Room B") TEXTS(2), 0, "Room B Link to Room A cut");
+    expect_has(IN_ROOMS("CutLink Room A Room B") TEXTS, 0, "Room B Link to Room A cut");
 }
 
 Test(true_pictures, say_why_a_failover_recording_server_is_unavailable)
 {
-    expect_has(RUN("xp-disk-lost") TEXTS(2), 0, "FOREC1 Failover Waiting");
+    expect_has(RUN("xp-disk-lost") TEXTS, 0, "FOREC1 Failover Waiting");
     expect_has("cat texts", 0,
                "Waiting: the standby cannot take over until it reaches the Management Server");
 }

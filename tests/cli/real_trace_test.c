@@ -86,7 +86,7 @@ Test(real_trace, explain_shows_dates_files_and_lines)
 Test(real_trace, a_lost_quorum_is_on_the_first_screen_of_a_run_too)
 {
     expect_has(ON_ONE_LINE("@ run scenarios/quorum/split-both-see-disk.json --runs 1 --quiet"), 0,
-               "Quorum is lost on Cluster2. No role was interrupted.");
+               "Quorum is lost on Cluster2. No role is interrupted.");
 }
 
 Test(real_trace, a_lost_quorum_in_the_middle_of_a_long_story_is_not_omitted)

@@ -96,9 +96,9 @@ Test(recording, operators_find_a_hot_standby_only_through_the_management_server)
 Test(recording, a_standby_hands_back_after_the_management_server_has_changed_its_subnet)
 {
     expect_has(INIT
-               "--sites 2 --hot-standbys 1 && @ run d.json --runs 10 --width 400 --fault "
+               "--sites 2 --hot-standbys 1 && @ run d.json --runs 10 --width 900 --fault "
                "'PowerLoss REC1' --fault 'PowerLoss N1 after 5s' --fault 'PowerOn REC1 after 30s'",
-               0, "All services recovered");
+               0, "All services work again");
 }
 
 Test(recording, an_isolated_host_answers_no_poll)

@@ -206,8 +206,8 @@ Test(recovery, an_outage_that_outlasts_the_run_heads_its_report)
 {
     expect_has(RECOVERY "@ run d.json --fault 'FailDomain Site A' --until 70m --report r.md", 4,
                "UNDECIDED: the run ends during an outage");
-    expect_is("grep -o -e 'is still unavailable' -e 'may still exceed' r.md", 0,
-              "is still unavailable\nmay still exceed\n");
+    expect_is("grep -o -e 'unavailable for at least' -e 'may still exceed' r.md", 0,
+              "unavailable for at least\nmay still exceed\n");
     expect_has("grep 'site failure' r.md", 0, "1 h, ongoing");
 }
 

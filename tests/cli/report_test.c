@@ -94,8 +94,8 @@ Test(report, compared_runs_are_called_what_the_sender_says_or_as_their_files)
 Test(report, a_short_one_has_no_tables_to_look_things_up_in)
 {
     expect_is(KEEP "@ report a.jsonl --short -o x.md && grep '^## ' x.md | sed 's/ (.*//'", 0,
-              "## Roles affected\n## Timeline\n## Test procedure\n## What happened\n## Design at a "
-              "glance\n"
+              "## Timeline\n## Effect on users\n## How sure this is\n## What happened\n"
+              "## Design at a glance\n## Test procedure\n"
               "## Assumptions that matter\n## Limitations\n## How to reproduce\n## Sources\n");
 }
 

@@ -52,7 +52,7 @@ Test(scenario_words, an_action_is_repeated_and_failovers_are_counted)
     static const char form[] = "{'id':'crash','at':'10m','do':'KillService','resource':" MANAGER
                                ",'times':%d,'every':'8m'}";
     static const char twice[] = "{'group':'Management Server','failovers':{'exactly':2}}";
-    expect_has(run(formatted(form, 4), twice, ""), 0, "crashes, 4 times");
+    expect_has(run(formatted(form, 4), twice, ""), 0, "crash 4 times");
     expect_has(run(formatted(form, 3), twice, ""), 1, "FAILED");
     expect_has(run(formatted(form, 4),
                    "{'group':'Management Server','failovers':{'atMost':1},'after':'crash-3'}", ""),
@@ -94,7 +94,7 @@ Test(scenario_words, recording_means_every_recording_server)
 Test(scenario_words, what_is_cut_off_at_the_end_is_named_and_can_fail)
 {
     static const char channel[] = "{'component':'Service Channel','is':'working','atEnd':true}";
-    expect_has(run(N1_OFF, channel, ""), 0, "All services recovered");
+    expect_has(run(N1_OFF, channel, ""), 0, "All services are available");
     expect_has(run(N1_OFF, channel, "--set XProtect.RegisteredServices[2].Url=http://N1/"), 1,
                "At risk: ", "Service Channel");
     expect_has(run(N1_OFF, channel, "--set XProtect.Components[9].ManagementServer=http://N1"), 0,

@@ -44,12 +44,8 @@ Test(screen_json, has_the_verdict_in_the_words_of_the_report)
         RUN " --runs 1 --target 'Log in=5m' --target 'Logging=1m' --report r.md >/dev/null; "
             "cat r.md");
     const char *headline = text_of(summary, "headline");
-    const char *end = strchr(headline, '.');
-    cr_assert_not_null(end, "%s", headline);
-    cr_expect_str_eq(end, ". Recording continues.");
-    char own[200] = {0};
-    memcpy(own, headline, (size_t)(end - headline));
-    cr_expect_not_null(strstr(report->out, own), "%s is not in %s", own, report->out);
+    cr_expect_not_null(strstr(headline, "Logging is unavailable for "), "%s", headline);
+    cr_expect_not_null(strstr(report->out, headline), "%s is not in %s", headline, report->out);
     cr_expect_not_null(strstr(report->out, text_of(summary, "sentence")), "%s", report->out);
     cr_expect_str_eq(text_of(summary, "tone"), "bad");
     cr_expect_str_eq(text_of(summary, "targets"), "1 of 2 targets missed");
@@ -124,10 +120,11 @@ Test(screen_json, tells_a_fault_that_interrupts_nothing)
         "\"do\": \"PullCable\", \"node\": \"Cluster2\", \"network\": \"Heartbeat\"}]}\nEND\n"
         "@ run s.json --json --runs 1");
     const cJSON *summary = cJSON_GetObjectItem(result, "summary");
-    cr_expect_str_eq(text_of(summary, "headline"),
-                     "No service is interrupted, but a risk remains.");
+    cr_expect_str_eq(
+        text_of(summary, "headline"),
+        "If the connection of Cluster2 to network Heartbeat fails, no service is interrupted.");
     cr_expect_str_eq(text_of(summary, "tone"), "plain");
-    cr_expect_not_null(strstr(text_of(summary, "sentence"), "Heartbeat"), "%s",
+    cr_expect_not_null(strstr(text_of(summary, "sentence"), "A risk remains"), "%s",
                        text_of(summary, "sentence"));
     cr_expect_str_eq(text_of(summary, "targets"), "");
     expect_states(result, "node/Cluster2", "0 failed Cable failed");

@@ -8,12 +8,15 @@
 #define PAUSED                                                                                     \
     "@ run " CS_SOURCE_DIR "/scenarios/xprotect-configuration/xp-configuration-paused.json "       \
     "--width 300 "
+#define REPEATED                                                                                   \
+    "@ run " CS_SOURCE_DIR                                                                         \
+    "/scenarios/designs/xprotect.json --runs 10 --width 300 --fault 'PowerLoss Cluster1' "
 #define KINDS " --runs 1 --json | jq -r '[.summary.events[].kind] | join(\" \")'"
 
 Test(summary, leads_with_the_most_important_service)
 {
     expect_has(MAIN("xp-disk-lost") "--runs 1", 0,
-               "\nNobody can log in for 32 min 47 s. Recording continues.\n");
+               "\nIf disk Data fails, nobody can log in for 32 min 47 s.\n");
     expect_is(
         MAIN("xp-disk-lost") "--runs 1 --json | jq -r '[.summary.rows[].name] | join(\", \")'", 0,
         "Log in, Events and alarms, Mobile and web\n");
@@ -70,26 +73,26 @@ Test(summary, says_why_and_what_is_still_at_risk)
                "At risk: The password of ");
     expect_has(GUIDE "--fault 'ExpirePassword TESTDOMAIN\\xprotect' "
                      "--fault 'PowerLoss Cluster1 after 5m'",
-               0, "Cluster1 loses power. The password of TESTDOMAIN\\xprotect had expired");
+               0, "Cluster1 loses power. The password of TESTDOMAIN\\xprotect has expired");
     expect_has(MAIN("xp-disk-lost") "--runs 1 --width 300", 0, "single point of failure");
 }
 
 Test(summary, says_how_it_ended)
 {
     expect_has(GUIDE "--fault FailStorage --fault 'RepairStorage after 5m'", 0,
-               " after the repair.\n");
+               " after the repair. ");
     expect_has(GUIDE "--fault 'Freeze Cluster1' --fault 'Thaw Cluster1 after 15s'", 0,
-               " after the freeze ended.\n");
+               "We assumed that the freeze lasts 15 s. ");
     expect_has(GUIDE "--fault 'PowerLoss Cluster1' --fault 'HangService SQL Server Agent after 5s'",
                0, "\nThe SQL Server Agent hangs, but this has no effect");
-    expect_has(PAUSED "--runs 1", 0, "\nWhat-if only: ");
+    expect_has(PAUSED "--runs 1", 0, "Windows has no such command for this role");
 }
 
 /* The first run meets the target, and most others don't. */
 Test(summary, a_lucky_run_does_not_meet_its_target)
 {
-#define LUCKY PAUSED "--runs 10 --target 'Events and alarms=2m5s' "
-    expect_has(LUCKY, 0, "Events and alarms miss their target of 2 min 5 s in ");
+#define LUCKY REPEATED "--target 'Events and alarms=2m50s' "
+    expect_has(LUCKY, 0, "Events and alarms miss their target of 2 min 50 s in ");
     expect_has(LUCKY "--require-targets --quiet", 1, " of 10 runs");
     expect_is(LUCKY "--json | jq -r '.targets[0] | \"\\(.verdict) \\(.verdictOfAllRuns)\"'", 0,
               "pass fail\n");
@@ -107,7 +110,7 @@ Test(summary, does_not_say_that_live_video_was_lost_at_once)
     expect_has(
         VMS("--sql outside") "--fault 'PowerLoss SQL1'", 0,
         "SQL1 is not part of the cluster, so a failover cannot help: it is a single point of "
-        "failure. Operators who were logged in kept live video until their tokens expired.");
+        "failure. Operators who are logged in keep live video until their sessions expire.");
 }
 
 Test(summary, says_which_nodes_have_no_quorum)
@@ -146,7 +149,7 @@ Test(summary, draws_a_witness_share_as_lost_with_its_computer)
 
 Test(summary, leads_with_a_target_that_most_runs_miss)
 {
-    expect_has(PAUSED "--runs 10 --target 'Log in=2m10s' --target 'Events and alarms=1m'", 1,
+    expect_has(REPEATED "--target 'Log in=2m50s' --target 'Events and alarms=1m'", 1,
                "FAILED: Events and alarms miss their target of 1 min in all ");
 }
 
@@ -159,11 +162,11 @@ Test(summary, does_not_know_all_that_a_change_saves_of_an_ongoing_outage)
 Test(summary, says_once_what_ended_or_prolonged_an_outage)
 {
     expect_has(GUIDE "--fault 'PowerLoss REC1'", 0,
-               "REC1 loses power. Failover recording server FOREC1 took over.");
+               "34 s.\nFailover recording server FOREC1 takes over.");
     expect_has(OWN("--template sql") "--fault 'CorruptVolume Log'", 0,
-               "Log Disk was not available while chkdsk checked its file system.");
+               "Log Disk is not available while chkdsk checks its file system.");
     expect_has(GUIDE "--fault 'DamageDatabase Surveillance'", 0,
-               "\nDatabase Surveillance is damaged. Only a restore helps");
+               "test ends. Database Surveillance is damaged. Only a restore helps");
 }
 
 Test(summary, a_lost_workstation_is_not_taken_for_a_server)
@@ -186,13 +189,14 @@ Test(summary, shows_the_figure_that_is_judged)
 Test(summary, says_what_a_lasting_outage_waits_for)
 {
     expect_has(GUIDE "--fault 'FailDisk Data'", 0,
-               "Nobody can log in until disk Data is repaired.");
-    expect_has(GUIDE "--fault FailStorage", 0, "Nobody can log in until the storage is repaired.");
+               "If disk Data fails, nobody can log in until it is repaired.");
+    expect_has(GUIDE "--fault FailStorage", 0,
+               "If the shared storage fails, nobody can log in until it is repaired.");
     expect_has(GUIDE "--fault FailStorage", 0, "\nAlso interrupted until the end: ");
-    expect_has(GUIDE "--fault 'PowerLoss REC2'", 0, "unavailable until REC2 has power again.");
+    expect_has(GUIDE "--fault 'PowerLoss REC2'", 0, "unavailable until the power is back.");
     expect_has(/* it will fail over */
                GUIDE "--fault 'PowerLoss Cluster1' --until 11m", 0,
-               "Log-in is still unavailable after 1 min, when the run ends.");
+               "nobody can log in for at least 1 min.");
 }
 
 #define ROOMS(more)                                                                                \
@@ -202,7 +206,7 @@ Test(summary, says_what_a_lasting_outage_waits_for)
 Test(summary, says_what_failover_recording_servers_wait_for_and_cover)
 {
     expect_has(ROOMS("--standby-pool 4") "--fault 'FailDomain Room A'", 0,
-               "A cold takeover needs the Management Server, so it could only begin 2 min ");
+               "A cold takeover needs the Management Server, so it begins only 2 min ");
     expect_lacks(ROOMS("--standby-pool 4") "--fault 'FailDomain Room B'", 0,
                  "More: ", "takeover needs");
     expect_has(ROOMS("--failover-recording-servers 2") "--fault 'PowerLoss REC1' --details", 0,
@@ -216,7 +220,7 @@ Test(summary, tells_a_hang_on_a_single_server_as_a_hang)
 {
     expect_has("@ run " CS_SOURCE_DIR
                "/scenarios/infrastructure/single-server-hangs.json --runs 1 --width 300",
-               0, "hangs. Windows reports a hung service as running");
+               0, "\nWindows reports a hung service as running");
 }
 
 #define SPLIT_BRAIN                                                                                \
@@ -226,12 +230,13 @@ Test(summary, tells_a_hang_on_a_single_server_as_a_hang)
 
 Test(summary, leads_with_lost_data_and_shows_missing_cameras)
 {
-    expect_has(SPLIT_BRAIN "--json", 0, "\"headline\":\"Data loss: 26 min ");
+    expect_has(SPLIT_BRAIN "--json", 0,
+               "\"headline\":\"Data is lost: 3 databases lose the changes of 26 min ");
     expect_has(SPLIT_BRAIN, 0, "\nNot affected: Recording, System monitor, API\n");
     expect_has(SPLIT_BRAIN, 0, "30:00  All services are available.");
     expect_has(SPLIT_BRAIN "--report r.slide.svg >/dev/null; "
-                           "grep -o -e 'Data loss' -e '>Video from[^<.]*<' r.slide.svg",
-               0, "Data loss\n>Video from 50 of 100 cameras<\n");
+                           "grep -o -e 'Data is lost' -e '>Video from[^<.]*<' r.slide.svg",
+               0, "Data is lost\n>Video from 50 of 100 cameras<\n");
     expect_has(SPLIT_BRAIN "--report r.svg >/dev/null; grep -o 'partly lost' r.svg", 0,
                "partly lost");
 }
@@ -262,6 +267,6 @@ Test(summary, a_comparison_of_runs_has_their_lost_data_and_missing_cameras)
 {
     expect_is(SPLIT_BRAIN "--trace a.jsonl >o; @ run d.json --runs 1 --fault 'PowerLoss N1' "
                           "--trace b.jsonl >o; @ report a.jsonl b.jsonl --short -o r.md >o; "
-                          "grep -o -e '(a): Data loss' -e 'cameras  ###' r.md",
-              0, "(a): Data loss\ncameras  ###\n");
+                          "grep -o -e '(a): Data is lost' -e 'cameras  ###' r.md",
+              0, "(a): Data is lost\ncameras  ###\n");
 }

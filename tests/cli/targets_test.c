@@ -134,7 +134,7 @@ Test(targets, the_longest_outage_is_named_beside_the_missed_target)
 {
     expect_has("@ run " LOSS " --runs 1 --width 200 --target 'Log in=1m'", 1, "2 min 49 s");
     expect_has("@ run " LOSS " --runs 1 --width 200 --target 'Log in=1m'", 1,
-               "Nobody can log in for 2 min 1 s");
+               "nobody can log in for 2 min 1 s");
 }
 
 /* A failover loses nothing; a damaged database all since its backup; a recording server that is

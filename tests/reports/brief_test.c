@@ -184,7 +184,7 @@ static const char *draw(struct cs_arena *arena, const struct design *design)
     struct cs_cover cover = {0};
     const struct cs_report report = report_of(arena, design, &cover);
     struct cs_text out = {0};
-    cr_assert(cs_svg_design_brief(&out, &report, CS_BRIEF_HALF_WIDTH, "a design"));
+    cr_assert(cs_svg_design_brief(&out, &report, "a design"));
     return cs_text_keep(arena, &out);
 }
 
@@ -259,7 +259,10 @@ Test(brief, no_text_of_the_design_lies_over_another_or_outside)
         struct cs_arena *arena = cs_arena_new((size_t)1 << 30);
         const char *svg = draw(arena, &designs[i]);
         expect_tidy(arena, svg, i);
-        cr_expect_null(strstr(svg, "\xe2\x80\xa6"), "design %zu: a name is cut", i);
+        for (const char *at = strstr(svg, "\xe2\x80\xa6"); at != NULL;
+             at = strstr(at + 1, "\xe2\x80\xa6")) { /* behind a blank, it shortens a list */
+            cr_expect_eq(at[-1], ' ', "design %zu: a name is cut", i);
+        }
         cs_arena_free(arena);
     }
 }
@@ -270,7 +273,7 @@ Test(brief, the_design_shows_what_failed_and_who_took_over_among_64_nodes)
     const struct design design = {64, 2, 2, 2, 0, "Node", 1, 40};
     const char *svg = draw(arena, &design);
     static const char *const shown[] = {">Node1<",      ">No power<", ">Node40<", ">Took over<",
-                                        ">+ 61 nodes<", "b-hatch",    "b-cross",  "b-moved"};
+                                        ">+ 58 nodes<", "b-hatch",    "b-cross",  "b-moved"};
     for (size_t i = 0; i < CS_LEN(shown); i++) {
         cr_expect(strstr(svg, shown[i]) != NULL, "%s", shown[i]);
     }
@@ -370,7 +373,7 @@ Test(brief, machines_lie_within_the_frames_of_their_places_with_whole_names)
         const struct cs_report report = report_in(arena, &cases[i / 2].design, &cases[i / 2].places,
                                                   &cover);
         struct cs_text out = {0};
-        cr_assert(i % 2 == 0 ? cs_svg_design_brief(&out, &report, CS_BRIEF_HALF_WIDTH, "")
+        cr_assert(i % 2 == 0 ? cs_svg_design_brief(&out, &report, "")
                              : cs_svg_design(&out, &report, ""));
         const char *svg = cs_text_keep(arena, &out);
         expect_tidy(arena, svg, i);
@@ -424,8 +427,7 @@ Test(brief, pages_and_paper_have_every_class_of_the_pictures)
     struct cs_cover cover = {0};
     const struct cs_report report = report_of(arena, &design, &cover);
     struct cs_text svg = {0};
-    cr_assert(cs_svg_design_brief(&svg, &report, CS_BRIEF_HALF_WIDTH, ""));
-    cr_assert(cs_svg_phases_brief(&svg, &report, CS_BRIEF_WIDTH, ""));
+    cr_assert(cs_svg_design_brief(&svg, &report, ""));
     const struct cs_report placed = report_in(arena, &design, &(struct places){2, true}, &cover);
     struct cs_report changed = placed;
     changed.others = (const struct cs_report *const[]){&report};

@@ -79,7 +79,7 @@ Test(campaign_page, says_what_would_decide_about_a_target)
     EXPECT_PAGE(
         sizing,
         "**Log-in meets its target of 99.9619 %, but not with all plausible failure rates.**\n\n",
-        ", and meet the target in 7 of 10 cases.", "| Met, uncertain |");
+        ", and meet the target in 7 of 10 cases.", "| Probably met |");
     set_target(sizing, 0, 400 * MINUTE, CS_TARGET_MET);
     EXPECT_PAGE(sizing,
                 "**Log-in meets its target of 99.9239 %: 1 h 53 min of downtime per year.**",

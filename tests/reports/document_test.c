@@ -92,10 +92,10 @@ Test(document, holes_are_filled)
 
 Test(document, has_every_section_once_and_in_order)
 {
-    static const char *const ids[] = {"answer",   "overview",    "plan",    "tested",    "steps",
-                                      "glance",   "matters",     "limits",  "reproduce", "sources",
-                                      "test",     "timeline",    "outages", "phases",    "happened",
-                                      "verdicts", "assumptions", "design",  "events",    "terms"};
+    static const char *const ids[] = {
+        "overview", "answer",   "certainty", "plan",        "steps",  "glance",   "tested",
+        "matters",  "limits",   "reproduce", "sources",     "test",   "timeline", "outages",
+        "phases",   "happened", "verdicts",  "assumptions", "design", "events",   "terms"};
     struct cs_arena *arena = cs_arena_new((size_t)64 << 20);
     struct cs_cover cover = {.is_full = true};
     struct cs_report report = power_loss_report(arena, &cover);
@@ -122,8 +122,9 @@ Test(document, has_every_section_once_and_in_order)
 /* What a manager reads: nothing to look things up in. */
 Test(document, a_short_one_has_the_answer_and_what_it_rests_on)
 {
-    static const char *const ids[] = {"answer", "overview", "plan",   "tested",    "steps",
-                                      "glance", "matters",  "limits", "reproduce", "sources"};
+    static const char *const ids[] = {"overview", "answer",    "certainty", "plan",
+                                      "steps",    "glance",    "tested",    "matters",
+                                      "limits",   "reproduce", "sources"};
     struct cs_arena *arena = cs_arena_new((size_t)64 << 20);
     struct cs_cover cover = {0};
     struct cs_report report = power_loss_report(arena, &cover);
@@ -200,7 +201,7 @@ Test(document, is_called_what_its_sender_says_or_its_scenario)
 
 static const char *ending_of(const struct cs_report *report)
 {
-    return cs_summary_make(report)->ending.text;
+    return cs_summary_make(report)->explanation;
 }
 
 /* Who reads nothing else knows who was without what, for how long, and whether that is over. */
@@ -213,25 +214,26 @@ Test(document, the_answer_says_at_a_glance_what_came_of_it)
     const struct cs_report report = made_report(arena, &often, &cover);
     const struct cs_document *document = cs_document_make(&report);
     cr_expect_str_eq(document->blocks[0].words[0].text,
-                     "Door 1 is unavailable for 5 min in total (2 outages).");
+                     "Door 1 is unavailable for 5 min in total.");
     cr_expect_eq(document->blocks[0].words[0].ink, CS_INK_BOLD, "an outage is not green");
-    cr_expect_str_eq(ending_of(&report), "All services recovered automatically");
+    cr_expect_str_eq(ending_of(&report),
+                     "Door 1: unavailable (made). All services return by themselves.");
     cr_expect_str_empty(cs_summary_make(&report)->services.unaffected);
 
     const struct made never = {.clients = 2, .actions = 1, .horizon = CS_SECOND, .name = "Door"};
     const struct cs_report calm = made_report(arena, &never, &cover);
     document = cs_document_make(&calm);
-    cr_expect_str_eq(document->blocks[0].words[0].text, "No service was interrupted.");
+    cr_expect_str_eq(document->blocks[0].words[0].text, "No service is interrupted.");
     cr_expect_str_eq(cs_summary_make(&calm)->services.unaffected, "Door 0, Door 1");
-    cr_expect_null(ending_of(&calm));
+    cr_expect_null(strstr(ending_of(&calm), "return"));
 
     /* What lasts is no good end, whatever the documents say. */
     struct cs_outages *outages = (struct cs_outages *)(uintptr_t)report.outages;
     outages->served[0].outages[1].lasts = true;
     document = cs_document_make(&report);
-    cr_expect_str_eq(ending_of(&report), "Still unavailable: Door 0");
+    cr_expect_str_eq(ending_of(&report), "Door 0: unavailable (made).");
     cr_expect_str_eq(document->blocks[0].words[0].text,
-                     "Door 0 is still unavailable after 1 min 40 s, when the run ends.");
+                     "Door 0 is still unavailable after 1 min 40 s, when the test ends.");
     cs_arena_free(arena);
 }
 
@@ -255,9 +257,10 @@ Test(document, the_answer_says_when_the_cluster_tries_again_by_itself)
     wait->subject = "resource/Svc";
     wait->what = "RetryPeriodOnFailure";
     wait->value = 900 * CS_SECOND;
-    cr_expect_str_eq(ending_of(&report), "Still unavailable: Door 0. The cluster will try again");
+    cr_expect_str_eq(ending_of(&report),
+                     "Door 0: unavailable (made). The cluster will try again later.");
     wait->value = 700 * CS_SECOND;
-    cr_expect_str_eq(ending_of(&report), "Still unavailable: Door 0");
+    cr_expect_str_eq(ending_of(&report), "Door 0: unavailable (made).");
     wait->value = 900 * CS_SECOND;
     struct cs_record *later = &trace->records[trace->count - 2];
     *later = (struct cs_record){.seq = later->seq,
@@ -268,7 +271,7 @@ Test(document, the_answer_says_when_the_cluster_tries_again_by_itself)
                                 .to = "Offline",
                                 .what = "take-offline"};
     index_again(&report);
-    cr_expect_str_eq(ending_of(&report), "Still unavailable: Door 0");
+    cr_expect_str_eq(ending_of(&report), "Door 0: unavailable (made).");
     cs_arena_free(arena);
 }
 
@@ -520,7 +523,7 @@ Test(comparison, begins_with_what_people_went_without)
     b.label = "after";
     const struct cs_document *document = cs_document_make(&a);
     cr_expect_str_eq(document->title, "Comparison: before, after");
-    cr_expect_str_eq(document->blocks[1].words[0].text,
+    cr_expect_str_eq(document->blocks[2].words[0].text,
                      "Downtime of Door 1: 2 min 30 s in A (before), 5 min in B (after).");
     const struct cs_block *table = table_called(document, "Downtime by service");
     cr_expect_eq(table->depth, CS_DEPTH_ALL);
@@ -616,14 +619,14 @@ Test(comparison, a_run_that_did_not_do_its_work_is_never_the_better_one)
     a.label = "before";
     b.label = "after";
     const struct cs_document *document = cs_document_make(&a);
-    cr_expect_str_eq(document->blocks[1].words[0].text,
-                     "A (before): the planned work was not completed.");
     cr_expect_str_eq(document->blocks[2].words[0].text,
+                     "A (before): the planned work was not completed.");
+    cr_expect_str_eq(document->blocks[3].words[0].text,
                      "action Door 0, but this has no effect: nobody was there.");
-    cr_expect_eq(document->blocks[1].words[0].ink, CS_INK_BAD);
+    cr_expect_eq(document->blocks[2].words[0].ink, CS_INK_BAD);
     const struct cs_block *table = table_called(document, "Downtime by service");
     cr_expect_str_eq(table->columns[1].title, "A (before): not completed");
-    cr_expect_str_eq(document->blocks[3].words[0].text,
+    cr_expect_str_eq(document->blocks[4].words[0].text,
                      "Only B (after) is possible in practice and completes the planned work. "
                      "Downtime of Door 1: 5 min in B (after).");
     cr_expect_str_eq(table->words[4].text, "2 min 30 s");

@@ -250,19 +250,6 @@ Test(html, page_is_well_formed_and_needs_nothing_else)
     free(html);
     cs_arena_free(arena);
 }
-
-Test(html, first_page_leads_to_its_assumptions)
-{
-    struct cs_arena *arena = cs_arena_new((size_t)64 << 20);
-    struct cs_cover cover = {0};
-    const struct cs_report report = report_of(arena, &cover, "Cluster1");
-    char *page = html_of(&report);
-    cr_assert(strstr(page, "(see <a href=\"#matters\">Assumptions that matter</a>)") != NULL);
-    cr_assert(strstr(page, "<section id=\"matters\">") != NULL);
-    free(page);
-    cs_arena_free(arena);
-}
-
 /* A page with every kind of block, whatever the names in it are. */
 Test(html, every_block_has_its_element)
 {

@@ -160,7 +160,8 @@ Test(incident, a_lost_quorum_is_the_headline_and_unknown_roles_are_unknown)
     incident.questions = &(struct cs_open_question){CS_OPEN_ROLES, NULL};
     incident.n_questions = 1;
     screen(CS_PAPER_WIDEST, false);
-    HAS("Incident 1: EAST lost quorum.\n2026-03-02 at 09:00:08 UTC. Which roles were affected is "
+    HAS("Incident 1: EAST lost quorum.\nIt happened on 2026-03-02 at 09:00:08 UTC. Which roles "
+        "were affected is "
         "unknown.\n");
     cr_expect_eq(count_of("Which roles were affected"), 1);
     HAS("assumed to be UTC");
@@ -507,7 +508,7 @@ Test(incident, the_longest_and_an_unended_interruption_are_always_shown)
     struct cs_interruption *list = flap(60, 29);
     screen(CS_PAPER_WIDEST, false);
     HAS("From 14:00:00, Video was interrupted for 8 min.");
-    HAS("60 interruptions");
+    HAS("55 more interruptions");
     HAS("14:00:00.000  14:08:00.000");
     HAS("14:08:00  Role Video came online");
     list[59].end.certainty = CS_CERTAINTY_UNKNOWN;
@@ -610,7 +611,7 @@ Test(incident, the_list_counts_interruptions_as_the_report_does)
     cr_expect_str_eq(cs_incident_effect(&words, &incident), "Video: 8 min; 2 more");
     cover.is_full = true;
     file("a.md");
-    HAS("3 interruptions in all");
+    HAS("The interruption of Video began at 09:10:00");
     HAS("| core group |");
 }
 

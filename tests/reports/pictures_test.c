@@ -202,7 +202,7 @@ Test(pictures, what_was_not_done_stands_above_the_times)
     struct cs_notice notice = {.kind = CS_NOTICE_UNDONE, .text = "Nobody did the work"};
     const struct cs_notices notices = {.list = &notice, .count = 1};
     report.notices = &notices;
-    for (size_t i = 0; i < CS_LEN(pictures); i++) {
+    for (size_t i = 0; pictures[i] != CS_PICTURE_SLIDE; i++) { /* that has the run's headline */
         const struct cs_picture_wish wish = {.picture = pictures[i]};
         version = "gnuplot 5.4 patchlevel 4";
         notice.kind = CS_NOTICE_UNDONE;

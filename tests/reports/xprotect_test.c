@@ -433,7 +433,7 @@ Test(people, the_report_begins_with_what_there_is)
                      "  Nodes             N1\n"
                      "  Computers         REC1\n"
                      "  SQL Server        2016 Standard (assumed), instance S: Surveillance, Logs\n"
-                     "  VMS               XProtect Corporate 2022 R1\n"
+                     "  VMS               XProtect Corporate 2022 R1 (assumed)\n"
                      "  Random seed       0x1\n"
                      "  Simulated period  0.009 s\n");
     cs_text_free(&out);

@@ -5,7 +5,16 @@ import { Cancelled } from '../program/lane';
 import type { Files } from '../program/messages';
 import type { Program } from '../program/program';
 import { withoutPlacement } from '../state/placement';
-import { type Design, FIRST, fileOf, isEqual, type Scenario } from '../state/scenario';
+import {
+    type Design,
+    FIRST,
+    fileOf,
+    isEqual,
+    isObject,
+    type JsonObject,
+    objectOf,
+    type Scenario,
+} from '../state/scenario';
 import { noteCause } from '../state/causes';
 import { split, withDetails, withDetailsKept } from './details';
 import { edit } from './edits/edit';
@@ -40,6 +49,24 @@ const KIND = { kind: 'design' };
 /** They allow any value of one other option. */
 const USUAL = { template: 'guide', witness: 'disk', hosts: '2' };
 
+/**
+ * `init` marks what nobody has named as assumed. The form has fields for these values, and shared
+ * texts have a checksum of the design without the marks.
+ */
+function withoutProvenance(design: Design): Design {
+    const plain = (part: string, members: string[]) => (from: Design) => {
+        const object = objectOf(from[part]);
+        const values = members
+            .filter((name) => isObject(object[name]))
+            .map((name) => [name, objectOf(object[name]).value]);
+        return values.length === 0
+            ? from
+            : { ...from, [part]: { ...object, ...(Object.fromEntries(values) as JsonObject) } };
+    };
+    const sql = plain('SqlServer', ['Version', 'Edition']);
+    return sql(plain('XProtect', ['Product'])(plain('Cluster', ['WindowsServer'])(design)));
+}
+
 /** The design that the program makes of these options. */
 export async function make(
     program: Program,
@@ -52,7 +79,7 @@ export async function make(
     }
     const { windows = '' } = options;
     if (!isSame(options, { ...GUIDE, windows })) {
-        return { design: JSON.parse(out) as Design };
+        return { design: withoutProvenance(JSON.parse(out) as Design) };
     }
     const { design } = FIRST;
     const cluster = put(design.Cluster, { WindowsServer: windows });

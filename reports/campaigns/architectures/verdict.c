@@ -109,8 +109,12 @@ static const char *say_prices_to_get(const struct cs_document *words,
         return CS_SAID(words, all->budget != NULL ? CS_T_WAYS_LEFT : CS_T_WAYS_GET_PRICES,
                        {"price", all->left.text}, {"list", say_unpriced(words, choice, as_ids)});
     }
+    const bool is_partly_priced = choice->price.unpriced > 0 && choice->price.text != NULL &&
+                                  !as_ids;
     return all->unpriced == NULL
-               ? NULL
+               ? (is_partly_priced ? CS_SAID(words, CS_T_WAYS_NOT_PRICED,
+                                             {"list", say_unpriced(words, choice, false)})
+                                   : NULL)
                : CS_SAID(words, CS_T_WAYS_LACKS_PRICE,
                          {"name",
                           cs_doc_sentence(words, cs_doc_fixed(words, all->unpriced->type->name))},
@@ -226,6 +230,28 @@ size_t cs_way_range_rows(const struct cs_document *words, const struct cs_archit
 
 /* ---- Notes ---- */
 
+/* A limit for all failures that every architecture misses decides nothing, and one for server
+ * failures would if some architecture keeps it. */
+static const char *say_miss(const struct cs_document *words, const struct cs_architectures *all,
+                            size_t place, const char *goal)
+{
+    const char *worst = all->choice->standings[place].all.worst;
+    bool is_always_missed = all->goals[place].kind == CS_GOAL_OUTAGE &&
+                            all->goals[place].given == CS_AFTER_OTHER;
+    bool is_met_for_servers = false;
+    for (size_t i = 0; i < all->n_ways; i++) {
+        const struct cs_goal_standing *it = &all->ways[i].standings[place];
+        is_always_missed = is_always_missed && it->result == CS_TARGET_MISSED;
+        is_met_for_servers = is_met_for_servers || it->after[CS_AFTER_NODE].result == CS_TARGET_MET;
+    }
+    const char *text = cs_join(
+        words, CS_SAID(words, CS_T_WAYS_STILL_MISSED, {"goal", goal}), " ",
+        worst == NULL ? NULL : CS_SAID(words, CS_T_WAYS_MISSED_BY, {"failure", worst}));
+    return cs_join(words, text, " ",
+                   is_always_missed && is_met_for_servers ? cs_doc_fixed(words, CS_T_WAYS_NARROWER)
+                                                          : NULL);
+}
+
 /* The targets that the choice misses: those that changes may meet, then those that none can. */
 static const char *say_misses(const struct cs_document *words, const struct cs_architectures *all)
 {
@@ -246,14 +272,9 @@ static const char *say_misses(const struct cs_document *words, const struct cs_a
                                        : CS_T_WAYS_OPERATORS_LOST,
                                    {"goal", goal}, {"domain", it->operators_lost}));
         } else if (it->result == CS_TARGET_MISSED) {
-            open = cs_join(words, open, "; ",
-                           it->all.worst == NULL
-                               ? goal
-                               : CS_SAID(words, CS_T_WAYS_MISSED_BY, {"goal", goal},
-                                         {"failure", it->all.worst}));
+            open = cs_join(words, open, " ", say_miss(words, all, g, goal));
         }
     }
-    open = open == NULL ? NULL : CS_SAID(words, CS_T_WAYS_STILL_MISSED, {"targets", open});
     return cs_join(words, open, " ", lost);
 }
 

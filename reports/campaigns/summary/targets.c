@@ -93,7 +93,11 @@ static void add_row(const struct cs_document *words, const struct cs_sizing *con
             const char *cases = cs_say_cases(words, cs_judged(service, kind)->target.chance);
             row.results[side] = CS_SAID(
                 words, CS_T_WAYS_WITH, {"text", row.results[side]},
-                {"detail", CS_SAID(words, CS_T_WAYS_MET_IN, {"cases", cases})});
+                {"detail",
+                 CS_SAID(words,
+                         row.standings[side] == CS_STANDING_MET_UNCERTAIN ? CS_T_WAYS_IN_CASES
+                                                                          : CS_T_WAYS_MET_IN,
+                         {"cases", cases})});
         }
         const char *own = row.standings[side] == CS_STANDING_NONE
                               ? row.target

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "reports/formats/block_svg.h"
 #include "reports/language/markup.h"
 #include "reports/pictures/picture.h"
 #include "reports/pictures/svg.h"
@@ -16,24 +17,6 @@ const char *cs_html_ink(enum cs_ink ink)
     return names[ink];
 }
 
-/* The title of a section leads there. */
-static void put_more(struct cs_text *out, const struct cs_words *words)
-{
-    const char *title = words->section == NULL ? NULL : strstr(words->more, words->section_title);
-    if (title == NULL) {
-        cs_markup_text(out, words->more);
-        return;
-    }
-    struct cs_text before = {0};
-    cs_text_add(&before, words->more, (size_t)(title - words->more));
-    cs_markup_text(out, before.length == 0 ? "" : before.bytes);
-    cs_text_free(&before);
-    cs_text_printf(out, "<a href=\"#%s\">", words->section);
-    cs_markup_text(out, words->section_title);
-    cs_text_puts(out, "</a>");
-    cs_markup_text(out, title + strlen(words->section_title));
-}
-
 void cs_html_words(struct cs_text *out, const struct cs_words *words)
 {
     if (words->link != NULL) {
@@ -46,7 +29,7 @@ void cs_html_words(struct cs_text *out, const struct cs_words *words)
     if (words->more != NULL && words->more[0] != '\0') {
         bool goes_on = strchr(",.;:)", words->more[0]) != NULL;
         cs_text_printf(out, "%s<span class=\"note\">", goes_on ? "" : " ");
-        put_more(out, words);
+        cs_markup_text(out, words->more);
         cs_text_puts(out, "</span>");
     }
 }
@@ -138,7 +121,8 @@ static void write_sheets(struct cs_text *out, const struct cs_document *document
         .width = 680,
         .most_height = 800,
         .bare = true,
-        .beside = document->report->n_others > 0 ? document->report : NULL,
+        .beside = document->report != NULL && document->report->n_others > 0 ? document->report
+                                                                             : NULL,
     };
     cs_picture_svg(block->of, wish, out);
 }
@@ -168,10 +152,11 @@ static bool draw(struct cs_text *out, const struct cs_document *document,
     case CS_PICTURE_OWN:
         block->draw(document->arena, block->drawn, false, out);
         return true;
-    case CS_PICTURE_PHASES_BRIEF:
-        return cs_svg_phases_brief(out, block->of, CS_BRIEF_WIDTH, block->words[0].text);
+    case CS_PICTURE_STORY:
+        write_sheets(out, document, block);
+        return true;
     case CS_PICTURE_DESIGN_BRIEF:
-        return cs_svg_design_brief(out, block->of, CS_BRIEF_HALF_WIDTH, block->words[0].text);
+        return cs_svg_design_brief(out, block->of, block->words[0].text);
     case CS_PICTURE_PHASES:
     case CS_PICTURE_OUTAGES:
     case CS_PICTURE_SLIDE:
@@ -186,10 +171,9 @@ static void write_picture(struct cs_text *out, const struct cs_document *documen
                           const struct cs_block *block)
 {
     struct cs_text picture = {0};
-    bool is_half = block->picture == CS_PICTURE_DESIGN_BRIEF;
-    bool is_brief = is_half || block->picture == CS_PICTURE_PHASES_BRIEF;
+    bool is_brief = cs_is_brief_picture(block);
     bool is_live = block->picture == CS_PICTURE_TIMELINE && document->report->n_others == 0;
-    bool scrolls = !is_half && !is_live;
+    bool scrolls = !is_live;
     if (draw(&picture, document, block)) {
         cs_text_puts(out, "<figure>\n");
         if (!is_brief) {
@@ -201,10 +185,7 @@ static void write_picture(struct cs_text *out, const struct cs_document *documen
             cs_text_printf(out, "<p class=\"scrolls\">%s</p>\n",
                            cs_doc_fixed(document, CS_T_PICTURE_SCROLLS));
         }
-        cs_text_printf(out, "<div class=\"picture%s\"%s>\n",
-                       is_half                                           ? " half"
-                       : is_brief || block->picture == CS_PICTURE_DESIGN ? " full"
-                                                                         : "",
+        cs_text_printf(out, "<div class=\"picture%s\"%s>\n", cs_is_diagram(block) ? " full" : "",
                        scrolls ? " tabindex=\"0\"" : "");
         cs_text_add(out, picture.bytes, picture.length);
         cs_text_puts(out, "</div>\n</figure>\n");
@@ -251,6 +232,7 @@ void cs_html_block(struct cs_text *out, const struct cs_document *document,
         write_picture(out, document, block);
         return;
     case CS_BLOCK_PART:
+    case CS_BLOCK_CHAPTER:
     case CS_BLOCK_HEADLINE:
     case CS_BLOCK_SECTION:
     case CS_BLOCK_COLUMNS:

@@ -157,7 +157,11 @@ static size_t find_contents(const struct cs_document *document)
     if (document->has_title_page) {
         return cs_outline_of(document).contents;
     }
+    const bool has_chapters = cs_outline_of(document).listed == CS_BLOCK_CHAPTER;
     for (size_t i = 0; i < document->count; i++) {
+        if (has_chapters && i > 0 && document->blocks[i].kind == CS_BLOCK_PART) {
+            return i;
+        }
         if (is_appendix(&document->blocks[i])) {
             return i + 1;
         }
@@ -174,11 +178,12 @@ static void write_contents(struct page *page)
     size_t first = document->has_title_page || is_appendix(&document->blocks[page->contents - 1])
                        ? page->contents
                        : 0;
+    const enum cs_block_kind listed = cs_outline_of(document).listed;
     cs_text_printf(out, "<nav class=\"contents\" aria-label=\"%s\">\n<ul>\n",
                    cs_doc_fixed(document, CS_T_CONTENTS));
     for (size_t i = first; i < document->count; i++) {
         const struct cs_block *block = &document->blocks[i];
-        if (block->kind == CS_BLOCK_SECTION) {
+        if (block->kind == listed) {
             cs_text_printf(out, "<li><a href=\"#%s\">", block->id);
             cs_markup(out, block->words[0].text);
             cs_text_puts(out, "</a></li>\n");
@@ -249,7 +254,9 @@ static void begin_part(struct page *page, const struct cs_block *block)
         cs_html_words(page->out, &block->words[0]);
         cs_text_puts(page->out, "</h2>\n");
     } else {
-        cs_text_puts(page->out, "<div class=\"part\">\n");
+        const bool is_chapter = block + 1 < page->document->blocks + page->document->count &&
+                                block[1].kind == CS_BLOCK_CHAPTER;
+        cs_text_printf(page->out, "<div class=\"part%s\">\n", is_chapter ? " own-page" : "");
     }
 }
 
@@ -258,6 +265,11 @@ static void write_block(struct page *page, const struct cs_block *block)
     switch (block->kind) {
     case CS_BLOCK_PART:
         begin_part(page, block);
+        break;
+    case CS_BLOCK_CHAPTER:
+        cs_text_printf(page->out, "<p class=\"chapter\" id=\"%s\">", block->id);
+        cs_markup_text(page->out, block->words[0].text);
+        cs_text_puts(page->out, "</p>\n");
         break;
     case CS_BLOCK_HEADLINE:
         write_headline(page, &block->words[0]);

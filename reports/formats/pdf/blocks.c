@@ -34,9 +34,10 @@ void cs_pdf_headline(struct cs_pdf *pdf, const struct cs_pdf_words *words)
         row = one_cell(pdf, CS_FACE_LONG_HEADLINE, &title, 0);
     }
     cs_pdf_balance(row.cells[0].layout);
-    row.before = cs_pdf_gap(pdf);
-    row.is_gap = true;
-    row.tag = "H1";
+    row.before = pdf->follows_chapter ? 0 : cs_pdf_gap(pdf);
+    row.is_gap = !pdf->follows_chapter;
+    row.tag = pdf->follows_chapter ? "P" : "H1";
+    pdf->follows_chapter = false;
     row.keeps = has_sentence;
     cs_pdf_add(pdf, &row);
     if (has_sentence) {
@@ -56,8 +57,9 @@ void cs_pdf_heading(struct cs_pdf *pdf, bool is_section, const struct cs_pdf_wor
     row.below = is_section ? 4 : 2;
     row.tag = is_section ? "H2" : "H3";
     row.keeps = true;
+    pdf->follows_chapter = false;
     row.place = ++pdf->places;
-    row.is_top = is_section;
+    row.is_top = is_section && !pdf->has_chapters;
     row.mark = title->text;
     pdf->ends_group = false;
     if (pdf->n_waiting > 0 && pdf->waiting[pdf->n_waiting - 1].mark == NULL) {
@@ -123,7 +125,7 @@ void cs_pdf_command(struct cs_pdf *pdf, const char *text)
 /* ---- Pictures ---- */
 
 /* The drawing, and its size in pixels; NULL when it is none. */
-static RsvgHandle *read_svg(const struct cs_text *svg, double *width, double *height)
+RsvgHandle *cs_pdf_read_svg(const struct cs_text *svg, double *width, double *height)
 {
     GError *error = NULL;
     RsvgHandle *handle = rsvg_handle_new_from_data((const guint8 *)svg->bytes, svg->length, &error);
@@ -159,7 +161,7 @@ bool cs_pdf_is_drawing(const struct cs_text *svg)
 {
     double width = 0;
     double height = 0;
-    RsvgHandle *handle = read_svg(svg, &width, &height);
+    RsvgHandle *handle = cs_pdf_read_svg(svg, &width, &height);
     if (handle != NULL) {
         g_object_unref(handle);
     }
@@ -183,7 +185,7 @@ bool cs_pdf_picture(struct cs_pdf *pdf, const struct cs_text *svg, const char *s
     const double pixel = 0.75; /* of 96 to the inch */
     double width = 0;
     double height = 0;
-    RsvgHandle *handle = read_svg(svg, &width, &height);
+    RsvgHandle *handle = cs_pdf_read_svg(svg, &width, &height);
     if (handle == NULL) {
         return false;
     }
@@ -214,7 +216,7 @@ double cs_pdf_logo(struct cs_pdf *pdf, const struct cs_text *svg, double x, doub
                    double most_width, double most_height, double *width)
 {
     double height = 0;
-    RsvgHandle *handle = read_svg(svg, width, &height);
+    RsvgHandle *handle = cs_pdf_read_svg(svg, width, &height);
     if (handle == NULL) {
         *width = 0;
         return 0;

@@ -8,6 +8,7 @@ __attribute__((visibility("default"))) const struct cs_pdf_functions cs_pdf_func
     .cover = cs_pdf_cover,
     .title = cs_pdf_title,
     .part = cs_pdf_part,
+    .chapter = cs_pdf_chapter,
     .make_room_for = cs_pdf_make_room_for,
     .contents = cs_pdf_contents,
     .headline = cs_pdf_headline,
@@ -26,6 +27,7 @@ __attribute__((visibility("default"))) const struct cs_pdf_functions cs_pdf_func
     .columns_end = cs_pdf_columns_end,
     .is_picture = cs_pdf_is_picture,
     .is_drawing = cs_pdf_is_drawing,
+    .convert = cs_pdf_convert,
     .picture_width = cs_pdf_picture_width,
     .picture_height = cs_pdf_picture_height,
 };

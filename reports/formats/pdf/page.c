@@ -431,6 +431,15 @@ void cs_pdf_repeat(struct cs_pdf *pdf, const struct cs_pdf_row *row)
     pdf->repeat = row == NULL ? (struct cs_pdf_row){0} : *row;
 }
 
+/* What waits for a next row goes to the next page as a whole if it has no room. */
+static void flush_last(struct cs_pdf *pdf)
+{
+    if (pdf->n_waiting > 0) {
+        cs_pdf_make_room(pdf, 0);
+    }
+    cs_pdf_flush(pdf);
+}
+
 static void end_part(struct cs_pdf *pdf)
 {
     if (pdf->is_brief) {
@@ -441,7 +450,7 @@ static void end_part(struct cs_pdf *pdf)
 
 void cs_pdf_part(struct cs_pdf *pdf, const char *title, bool is_brief)
 {
-    cs_pdf_flush(pdf);
+    flush_last(pdf);
     /* The end of a brief part that ran over does not stand alone on its page. */
     bool ran_over = pdf->is_brief && pdf->page > pdf->part_page;
     bool is_half_empty = pdf->y - pdf->added - pdf->head < cs_pdf_most(pdf) * FULL_ENOUGH;
@@ -461,6 +470,27 @@ void cs_pdf_part(struct cs_pdf *pdf, const char *title, bool is_brief)
         const struct cs_pdf_words words = {.text = title, .ink = CS_PDF_PLAIN};
         cs_pdf_headline(pdf, &words);
     }
+}
+
+void cs_pdf_chapter(struct cs_pdf *pdf, const char *title, bool is_first)
+{
+    flush_last(pdf);
+    if (!is_first && !is_at_top(pdf)) {
+        turn(pdf);
+    }
+    pdf->part_page = pdf->page;
+    pdf->has_chapters = pdf->follows_chapter = true;
+    struct cs_pdf_row row = cs_pdf_row(1);
+    row.cells[0].layout = cs_pdf_set(pdf, CS_FACE_HEADING, CS_PDF_ACCENT, title, cs_pdf_room(pdf));
+    row.cells[0].ink = CS_PDF_ACCENT;
+    row.above = is_first ? GAP : 0;
+    row.below = 2;
+    row.tag = "H1";
+    row.keeps = true;
+    row.place = ++pdf->places;
+    row.is_top = true;
+    row.mark = title;
+    cs_pdf_add(pdf, &row);
 }
 
 /* ---- The whole ---- */
@@ -523,11 +553,12 @@ static cairo_status_t tear_down(struct cs_pdf *pdf)
 static cairo_status_t run(struct cs_pdf *pdf, cs_pdf_tell *tell, struct cs_text *out)
 {
     set_up(pdf, out);
+    pdf->has_chapters = pdf->follows_chapter = false;
     pdf->page = pdf->overruns = pdf->places = pdf->sections = pdf->pair = 0;
     pdf->is_brief = pdf->ends_group = pdf->after_table = false;
     begin_page(pdf);
     tell(pdf, pdf->wish->argument);
-    cs_pdf_flush(pdf);
+    flush_last(pdf);
     end_part(pdf);
     end_page(pdf);
     return tear_down(pdf);
@@ -557,7 +588,7 @@ static cairo_status_t settle_brief(struct cs_pdf *pdf, cs_pdf_tell *tell)
         pdf->is_dense = true;
         status = settle(pdf, tell);
         if (status == CAIRO_STATUS_SUCCESS && pdf->overruns >= overruns &&
-            pdf->brief_pages >= pages) {
+            pdf->brief_pages >= pages && !pdf->has_chapters) {
             pdf->is_dense = false;
             status = settle(pdf, tell);
         }

@@ -4,6 +4,7 @@
 #define CS_PDF_PAGE_H
 
 #include <cairo-pdf.h>
+#include <librsvg/rsvg.h>
 #include <pango/pangocairo.h>
 
 #include "reports/formats/pdf/pdf.h"
@@ -124,6 +125,8 @@ struct cs_pdf {
     struct cs_pdf_row waiting[CS_PDF_MOST_WAITING]; /* they keep with what follows */
     size_t n_waiting;
     struct cs_pdf_row repeat; /* again on each page; no cells: nothing is */
+    bool has_chapters;        /* so far */
+    bool follows_chapter;     /* nothing was told since its title */
     int bookmark;             /* of the last section */
     struct {                  /* where the columns began */
         struct cs_pdf_row waiting[CS_PDF_MOST_WAITING];
@@ -247,6 +250,7 @@ void cs_pdf_cover(struct cs_pdf *pdf, const struct cs_pdf_cover *cover);
 void cs_pdf_title(struct cs_pdf *pdf, const struct cs_text *logo, const char *title,
                   bool is_spacious);
 void cs_pdf_part(struct cs_pdf *pdf, const char *title, bool is_brief);
+void cs_pdf_chapter(struct cs_pdf *pdf, const char *title, bool is_first);
 void cs_pdf_make_room_for(struct cs_pdf *pdf, cs_pdf_tell *tell, void *argument);
 void cs_pdf_contents(struct cs_pdf *pdf, const char *title, const char *const *titles,
                      size_t count);
@@ -267,6 +271,9 @@ void cs_pdf_column(struct cs_pdf *pdf);
 void cs_pdf_columns_end(struct cs_pdf *pdf);
 bool cs_pdf_is_picture(const char *bytes, size_t length);
 bool cs_pdf_is_drawing(const struct cs_text *svg);
+/* The size is in pixels. NULL: it is no SVG. Else the caller must unreference the handle. */
+RsvgHandle *cs_pdf_read_svg(const struct cs_text *svg, double *width, double *height);
+bool cs_pdf_convert(const struct cs_text *svg, bool is_png, struct cs_text *out);
 double cs_pdf_picture_width(bool is_letter);
 double cs_pdf_picture_height(bool is_letter);
 

@@ -120,6 +120,10 @@ struct cs_pdf_functions {
      * scarce, and share what is left of their page. `title` may be "". */
     void (*part)(struct cs_pdf *pdf, const char *title, bool is_brief);
 
+    /* A small title at the top of a new page, or at the start of the document. From then on,
+     * chapters are the top level of bookmarks and contents. */
+    void (*chapter)(struct cs_pdf *pdf, const char *title, bool is_first);
+
     /* Turns the page unless what `tell` tells fits on the rest of it. That is only measured, and
      * has no parts, sections or columns. */
     void (*make_room_for)(struct cs_pdf *pdf, cs_pdf_tell *tell, void *argument);
@@ -167,6 +171,10 @@ struct cs_pdf_functions {
     /* Whether the bytes are a PNG or JPEG, or an SVG, that can be drawn. */
     bool (*is_picture)(const char *bytes, size_t length);
     bool (*is_drawing)(const struct cs_text *svg);
+
+    /* Adds an SVG as a PDF of one page, or as a PNG with two points for each pixel. False if it
+     * can't be drawn. */
+    bool (*convert)(const struct cs_text *svg, bool is_png, struct cs_text *out);
 
     /* How large a picture may be that needs no shrinking, in points. */
     double (*picture_width)(bool is_letter);

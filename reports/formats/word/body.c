@@ -27,7 +27,7 @@ static void add_words(struct cs_word *word, struct cs_word_paragraph paragraph,
 static void add_heading(struct cs_word *word, size_t place)
 {
     const struct cs_block *block = &word->document->blocks[place];
-    bool is_section = block->kind == CS_BLOCK_SECTION;
+    bool is_section = block->kind == word->listed;
     int bookmark = bookmark_of(place);
     cs_word_begin(word, (struct cs_word_paragraph){.style = is_section ? CS_STYLE_SECTION
                                                                        : CS_STYLE_HEADING});
@@ -137,6 +137,10 @@ static void add_block(struct cs_word *word, size_t place)
         cs_word_paragraph(word, CS_STYLE_HEADLINE, block->words[0].text);
         cs_word_paragraph(word, CS_STYLE_HEADLINE_TEXT, block->words[0].more);
         break;
+    case CS_BLOCK_CHAPTER:
+        word->breaks_page = word->breaks_page || place > 0;
+        add_heading(word, place);
+        break;
     case CS_BLOCK_SECTION:
     case CS_BLOCK_HEADING:
         add_heading(word, place);
@@ -171,9 +175,9 @@ static void add_block(struct cs_word *word, size_t place)
 
 /* ---- The whole ---- */
 
-static bool is_listed(const struct cs_block *block)
+static bool is_listed(const struct cs_word *word, const struct cs_block *block)
 {
-    return block->kind == CS_BLOCK_SECTION && block->depth != CS_DEPTH_SCREEN;
+    return block->kind == word->listed && block->depth != CS_DEPTH_SCREEN;
 }
 
 /* Only Word knows on which pages the sections begin, and a field that asks to be updated makes it
@@ -184,7 +188,7 @@ static void add_contents(struct cs_word *word, size_t from)
     bool is_open = false;
     cs_word_paragraph(word, CS_STYLE_CONTENTS_TITLE, cs_doc_fixed(document, CS_T_CONTENTS));
     for (size_t i = from; i < document->count; i++) {
-        if (!is_listed(&document->blocks[i])) {
+        if (!is_listed(word, &document->blocks[i])) {
             continue;
         }
         if (is_open) {
@@ -213,6 +217,7 @@ void cs_word_body(struct cs_word *word)
 {
     const struct cs_document *document = word->document;
     const struct cs_outline outline = cs_outline_of(document);
+    word->listed = outline.listed;
     cs_word_cover(word, outline.has_headline);
     for (size_t i = 0; i < document->count; i++) {
         const struct cs_block *block = &document->blocks[i];

@@ -53,8 +53,9 @@ struct cs_word {
     int n_numbered;             /* lists that begin at 1 again */
     int n_pictures, n_figures;
     struct cs_word_picture logo;
-    const char *notice; /* in the footer: how confidential it is, and that it is simulated */
-    bool breaks_page;   /* before the next paragraph */
+    const char *notice;        /* in the footer: how confidential it is, and that it is simulated */
+    enum cs_block_kind listed; /* as in the outline: these are the headings of the first level */
+    bool breaks_page;          /* before the next paragraph */
     bool after_table;
 };
 

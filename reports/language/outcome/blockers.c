@@ -10,15 +10,16 @@ static const enum cs_fixed_text texts[CS_BLOCKER_TYPES] = {
 #include "vocabulary/blockers.def"
 };
 
-/* "2 in 6 h" */
-static const char *failover_limit(const struct cs_story *story, const struct cs_blocking *it)
+static const char *limit_text(const struct cs_story *story, const struct cs_blocking *it)
 {
     const struct cs_record *count = cs_last_record(story, CS_KIND_COUNT, it->part,
                                                    it->record->t_us);
     const struct cs_record *period = cs_story_set(story, it->part, "FailoverPeriod",
                                                   it->record->t_us);
-    return CS_FILLED(story->arena, story->language, CS_T_BLOCKER_LIMIT_VALUE,
-                     {"count", count == NULL || count->from == NULL ? "0" : count->from},
+    const char *limit = count == NULL || count->from == NULL ? "0" : count->from;
+    return CS_FILLED(story->arena, story->language,
+                     cs_same_text(limit, "0") ? CS_T_BLOCKER_NO_FAILOVERS : CS_T_BLOCKER_LIMIT,
+                     {"name", cs_story_name(it->part)}, {"count", limit},
                      {"hours", cs_arena_printf(story->arena, "%lld",
                                                period == NULL ? 0 : (long long)period->value)});
 }
@@ -45,9 +46,10 @@ const char *cs_delay_text(const struct cs_story *story, const struct cs_delay *d
         return CS_FILLED(story->arena, story->language, CS_T_BLOCKER_COMMON_NETWORK,
                          {"name", cs_story_name(it->part)});
     }
-    const char *other = it->reason == CS_B_LIMIT ? failover_limit(story, it)
-                        : it->other != NULL      ? cs_story_name(it->other)
-                                                 : "";
+    if (it->reason == CS_B_LIMIT) {
+        return limit_text(story, it);
+    }
+    const char *other = it->other != NULL ? cs_story_name(it->other) : "";
     const struct cs_record *wait = cs_last_record(story, CS_KIND_WAIT, it->part, it->record->t_us);
     bool is_after_repair = it->reason == CS_B_RETRY && wait != NULL &&
                            wait->t_us < it->record->t_us;

@@ -258,15 +258,15 @@ static size_t add_disks(struct shelf *shelf, const struct cs_brief_marks *marks)
                 continue;
             }
             const struct cs_brief_mark *mark = cs_brief_mark_of(marks, told->id);
-            if ((mark != NULL) == (pass == 0) && count++ < marks->most) {
+            if ((mark != NULL) == (pass == 0) && count++ < CS_BRIEF_MANY) {
                 add_disk(shelf, told->name, mark, "b-chip");
             }
         }
     }
-    if (count > marks->most) {
+    if (count > CS_BRIEF_MANY) {
         add_disk(shelf,
                  cs_brief_more(marks->story, CS_T_BRIEF_MORE_DISK, CS_T_BRIEF_MORE_DISKS,
-                               count - marks->most),
+                               count - CS_BRIEF_MANY),
                  NULL, "b-chip");
     }
     return count;
@@ -282,7 +282,7 @@ static void add_systems(struct column *column, const struct cs_brief_marks *mark
         const struct cs_brief_mark *mark = is_system || cs_brief_is(told, "controller")
                                                ? cs_brief_mark_of(marks, told->id)
                                                : NULL;
-        if (is_system && (count++ < marks->most || mark != NULL)) {
+        if (is_system && (count++ < CS_BRIEF_MANY || mark != NULL)) {
             add_text(column, "b-ink", &names, told->name, NULL);
         }
         add_mark(column, mark);

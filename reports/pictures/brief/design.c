@@ -49,10 +49,9 @@ static struct cs_brief_machines room_for_all(const struct cs_story *story)
 
 /* ---- Nodes ---- */
 
-static void add_role(const struct cs_brief_marks *marks, struct cs_brief_machine *node,
-                     const struct cs_brief_role *role)
+static void add_role(struct cs_brief_machine *node, const struct cs_brief_role *role)
 {
-    if (node->n_roles + 1 < marks->most) {
+    if (node->n_roles + 1 < CS_BRIEF_MANY) {
         node->roles[node->n_roles++] = *role;
         return;
     }
@@ -86,7 +85,7 @@ static void find_roles(const struct cs_brief_marks *marks, struct cs_brief_machi
             const struct cs_brief_role role = {name, told->name, place,
                                                has ? cs_brief_role_mark(marks, told) : NULL};
             if (had || has) {
-                add_role(marks, node, &role);
+                add_role(node, &role);
             }
             node->took_over = node->took_over ||
                               (has && !had && before != NULL && role.mark == NULL);
@@ -106,13 +105,13 @@ static void find_secondaries(const struct cs_brief_marks *marks, struct cs_brief
         }
         const struct cs_secondary it = cs_secondary_on(story, role->id, node->name, marks->at);
         const bool is_down = node->mark != NULL && node->mark->whole;
-        if (it.name == NULL || (it.is_healthy && node->n_roles + 1 >= marks->most) ||
+        if (it.name == NULL || (it.is_healthy && node->n_roles + 1 >= CS_BRIEF_MANY) ||
             (is_down && cs_same_text(cs_brief_owner(marks, role->id, false), node->told->id))) {
             continue;
         }
         struct cs_brief_mark *mark = CS_NEW(story->arena, struct cs_brief_mark);
         *mark = (struct cs_brief_mark){.text = it.state, .failed = !it.is_healthy};
-        add_role(marks, node, &(struct cs_brief_role){it.name, it.name, CS_BRIEF_STAYS, mark});
+        add_role(node, &(struct cs_brief_role){it.name, it.name, CS_BRIEF_STAYS, mark});
     }
 }
 
@@ -148,7 +147,7 @@ static void find_parts(const struct cs_brief_marks *marks, struct cs_brief_machi
                 const struct cs_brief_role part = {
                     name, name, CS_BRIEF_STAYS,
                     instance ? NULL : cs_brief_mark_of(marks, told->container)};
-                add_role(marks, computer, &part);
+                add_role(computer, &part);
             }
         }
     }
@@ -217,8 +216,8 @@ struct cs_brief_machines cs_brief_nodes(const struct cs_brief_marks *marks)
                      : node->n_roles > 0                          ? 3
                                                                   : 4;
     }
-    size_t most = nodes.count > marks->most ? marks->most - 1 : marks->most;
-    if (nodes.count > marks->most && cs_first_of_type(story, CS_PT_DOMAIN) != NULL) {
+    size_t most = nodes.count > CS_BRIEF_MANY ? CS_BRIEF_MANY - 1 : CS_BRIEF_MANY;
+    if (nodes.count > CS_BRIEF_MANY && cs_first_of_type(story, CS_PT_DOMAIN) != NULL) {
         size_t busy = 0; /* the others are named in their places, with their marks */
         for (size_t i = 0; i < nodes.count; i++) {
             busy += nodes.list[i].n_roles > 0;
@@ -441,10 +440,10 @@ struct cs_brief_machines cs_brief_servers(const struct cs_brief_marks *marks,
     if (cs_count_components(story, "Failover Recording Server") > 2) {
         merge(story, &servers, false);
         merge(story, &servers, true);
-    } else if (is_all_recorded && servers.count > marks->most) {
+    } else if (is_all_recorded && servers.count > CS_BRIEF_MANY) {
         merge(story, &servers, false);
     }
-    keep(&servers, marks->most);
+    keep(&servers, CS_BRIEF_MANY);
     return servers;
 }
 

@@ -5,7 +5,8 @@
 
 #include "reports/pictures/brief/marks.h"
 
-/* Of one kind, in half the width of a page and in all of it. */
+/* MANY parts of one kind have a box, and beyond those, FEW failed domains; the others are counted.
+ */
 enum { CS_BRIEF_FEW = 4, CS_BRIEF_MANY = 7 };
 
 enum cs_brief_place {

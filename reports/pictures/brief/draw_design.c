@@ -10,9 +10,7 @@
 #include "reports/story/story.h"
 
 enum {
-    BESIDE = 2, /* with so many nodes or fewer, the servers stand beside them */
     NODE_GAP = 7 * CS_POINT,
-    SERVER_WIDTH = 55 * CS_POINT, /* at least, and at most: */
     WIDEST_SERVER = 90 * CS_POINT,
     SERVER_GAP = 24,
     EDGE = 6,            /* half of the thickest line, which would be cut off else */
@@ -42,7 +40,7 @@ struct diagram {
     size_t n_below;   /* the others, and the cables to disks without a network */
     size_t columns;   /* of nodes */
     bool has_cameras; /* their network is drawn */
-    int width, nodes_width, node_width, server_width;
+    int width, node_width;
     struct cs_text notes; /* below it: what has no room in it */
     size_t n_notes;       /* that have a number */
     struct cable *cables; /* drawn so far */
@@ -266,9 +264,6 @@ static int draw_client_networks(struct diagram *diagram, int line)
     for (size_t i = 0; i < diagram->n_above; i++) {
         draw_node_cables(diagram, i, first + (int)i * NETWORK_HEIGHT, nodes);
     }
-    if (diagram->nodes_width < diagram->width && diagram->servers.count > 0) {
-        draw_cable(diagram, false, diagram->width - diagram->server_width / 2, line, nodes);
-    }
     if (routed) {
         cs_brief_line(&diagram->brief, "b-cable", 0, line, diagram->width, line);
     }
@@ -276,7 +271,7 @@ static int draw_client_networks(struct diagram *diagram, int line)
         const struct cs_brief_network *network = &diagram->networks.list[i];
         int y = first + (int)i * NETWORK_HEIGHT;
         int left = 0;
-        int right = i == 0 ? diagram->width : diagram->nodes_width;
+        int right = diagram->width;
         if (routed || i > 0) {
             (void)find_span(diagram, i, &left, &right);
         }
@@ -326,21 +321,20 @@ static int draw_cameras(struct diagram *diagram, int y, int width)
 static int width_in_row(const struct diagram *diagram)
 {
     int width = (diagram->width - 2 * EDGE + NODE_GAP) / (int)diagram->servers.count - NODE_GAP;
-    return width < diagram->server_width ? width : diagram->server_width;
+    return width < WIDEST_SERVER ? width : WIDEST_SERVER;
 }
 
-/* The users, the servers in a row when the nodes need all the width, and the networks that clients
- * use. Returns where the nodes begin. */
+/* The users, the servers in a row, and the networks that clients use.
+ * Returns where the nodes begin. */
 static int draw_above(struct diagram *diagram)
 {
     enum { USERS_X = 20 * CS_POINT };
-    bool beside = diagram->nodes_width < diagram->width;
     int y = TOP;
     int users = USERS_X;
     cs_brief_text(&diagram->brief, "b-soft", &labels, CS_BRIEF_START, 0, 75,
                   cs_brief_users(diagram->story), NULL);
     int line = TOP + CS_POINT * 9;
-    if (!beside && diagram->servers.count > 0) {
+    if (diagram->servers.count > 0) {
         int count = (int)diagram->servers.count;
         int width = width_in_row(diagram);
         y += 2 * CS_POINT;
@@ -377,25 +371,12 @@ static const char *others_of(const struct diagram *diagram,
                            {"count", cs_arena_printf(arena, "%zu", machines->more_failed)});
 }
 
-/* The servers beside the nodes; returns their height. */
-static int draw_beside(const struct diagram *diagram, int y)
-{
-    struct cs_brief_box box = {diagram->width - diagram->server_width - EDGE, y,
-                               diagram->server_width, 0};
-    for (size_t i = 0; i < diagram->servers.count; i++) {
-        box.y += SERVER_GAP + cs_brief_machine_draw(&diagram->brief, diagram->story,
-                                                    &diagram->servers.list[i], &box, 0);
-    }
-    return box.y - SERVER_GAP - y;
-}
-
 /* Returns where they end. Those that have no box are counted in one. */
-static int draw_nodes(const struct diagram *diagram, int y, int height)
+static int draw_nodes(const struct diagram *diagram, int y)
 {
     enum { PADDING = 4 * CS_POINT, LEAST = 34 * CS_POINT, WITH_OTHERS = 46 * CS_POINT };
     int least = diagram->nodes.more > 0 ? WITH_OTHERS : LEAST;
-    height = draw_row(diagram, &diagram->nodes, y, diagram->node_width,
-                      height > least ? height : least);
+    int height = draw_row(diagram, &diagram->nodes, y, diagram->node_width, least);
     if (diagram->nodes.more > 0) {
         const struct cs_brief_box box = {x_of(diagram, diagram->nodes.count), y,
                                          diagram->node_width, height};
@@ -434,7 +415,7 @@ static void draw_disk_cables(struct diagram *diagram, int from, int to)
 /* From each network of the disks to the storage. The last network is at `y`. */
 static void draw_storage_cables(struct diagram *diagram, int y, int top)
 {
-    int x = diagram->nodes_width * 3 / 4;
+    int x = diagram->width * 3 / 4;
     for (size_t i = diagram->networks.count; i > diagram->n_above; i--) {
         if (diagram->networks.list[i - 1].has_disks) {
             draw_cable(diagram, false, x, y, top);
@@ -456,7 +437,7 @@ static int draw_below(struct diagram *diagram, int nodes)
         draw_node_cables(diagram, i, y, nodes);
     }
     int top = y + CABLE;
-    const struct cs_brief_box box = {EDGE, top, diagram->nodes_width - 2 * EDGE, 0};
+    const struct cs_brief_box box = {EDGE, top, diagram->width - 2 * EDGE, 0};
     int storage = cs_brief_storage_draw(&diagram->brief, &diagram->marks, &box);
     if (storage > 0 && reached) {
         draw_storage_cables(diagram, y, top);
@@ -469,7 +450,7 @@ static int draw_below(struct diagram *diagram, int nodes)
         const struct cs_brief_network *network = &diagram->networks.list[i];
         y += i == diagram->n_above ? CABLE : NETWORK_HEIGHT;
         int left = network->has_disks ? 0 : x_of_cable(diagram, 0, i);
-        int right = network->has_disks ? diagram->nodes_width
+        int right = network->has_disks ? diagram->width
                                        : x_of_cable(diagram, diagram->nodes.count - 1, i);
         draw_line(diagram, network, left, right, y);
         draw_label(diagram, network, left, right, y);
@@ -523,12 +504,6 @@ static void note_failed_parts(struct diagram *diagram)
             cs_few_names_add(&names, cs_text_keep(story->arena, &who));
         }
     }
-    if (cameras != NULL && diagram->marks.most == CS_BRIEF_FEW &&
-        cs_brief_mark_of(&diagram->marks, cameras) == NULL) {
-        add_note(diagram, CS_FILLED(story->arena, diagram->language, CS_T_BRIEF_PART_IS,
-                                    {"name", diagram->language->texts[CS_T_FACT_CAMERAS]},
-                                    {"state", cs_story_name(cameras)}));
-    }
     if (names.count > 0) {
         add_note(diagram, CS_FILLED(story->arena, diagram->language, CS_T_BRIEF_PART_IS,
                                     {"name", diagram->language->texts[CS_T_BRIEF_FAILED]},
@@ -571,7 +546,7 @@ static void note_routes(struct diagram *diagram)
     const struct cs_story *earlier = diagram->marks.earlier;
     struct cs_few_names names = {0};
     bool is_new = earlier != NULL;
-    for (size_t i = 0; i < story->n_told && diagram->marks.most == CS_BRIEF_MANY; i++) {
+    for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_told *told = &story->told[i];
         if (cs_is_part(told->id, CS_PT_DOMAIN) && routes_of(story, told->id) > 1) {
             cs_few_names_add(&names, told->name);
@@ -640,14 +615,11 @@ static void note_new_parts(struct diagram *diagram, bool has_places)
     }
 }
 
-/* In all the width of a page, a line for each fact about the infrastructure that is not drawn.
+/* A line for each fact about the infrastructure that is not drawn.
  * Returns where they end. */
 static int draw_facts(const struct diagram *diagram, int y)
 {
     enum { ABOVE = 6 * CS_POINT };
-    if (diagram->marks.most == CS_BRIEF_FEW) {
-        return y;
-    }
     const int top = y;
     const struct cs_design_facts facts = cs_infrastructure_facts(diagram->story);
     for (size_t i = 0; i < facts.count; i++) {
@@ -671,17 +643,7 @@ static int draw_facts(const struct diagram *diagram, int y)
 static void lay_out(struct diagram *diagram)
 {
     diagram->columns = diagram->nodes.count + (diagram->nodes.more > 0);
-    bool beside = diagram->columns <= BESIDE && diagram->servers.count > 0 &&
-                  diagram->marks.most == CS_BRIEF_FEW;
-    diagram->server_width = beside ? SERVER_WIDTH : WIDEST_SERVER;
-    for (size_t i = 0; i < diagram->servers.count; i++) {
-        int width = cs_brief_machine_width(diagram->brief.arena, &diagram->servers.list[i]);
-        width = width < WIDEST_SERVER ? width : WIDEST_SERVER;
-        diagram->server_width = width > diagram->server_width ? width : diagram->server_width;
-    }
-    diagram->nodes_width = diagram->width - (beside ? diagram->server_width + NODE_GAP : 0);
-    diagram->node_width = (diagram->nodes_width - 2 * EDGE + NODE_GAP) / (int)diagram->columns -
-                          NODE_GAP;
+    diagram->node_width = (diagram->width - 2 * EDGE + NODE_GAP) / (int)diagram->columns - NODE_GAP;
     while (diagram->n_above < diagram->networks.count &&
            diagram->networks.list[diagram->n_above].has_clients) {
         diagram->n_above++;
@@ -699,8 +661,7 @@ static bool is_too_narrow(const struct diagram *diagram)
 {
     struct cs_arena *arena = diagram->brief.arena;
     int count = (int)diagram->servers.count;
-    int of_server = diagram->nodes_width < diagram->width || count == 0 ? diagram->server_width
-                                                                        : width_in_row(diagram);
+    int of_server = count == 0 ? WIDEST_SERVER : width_in_row(diagram);
     bool is_it = false;
     for (size_t i = 0; i < diagram->nodes.count + diagram->servers.count; i++) {
         bool is_node = i < diagram->nodes.count;
@@ -719,10 +680,9 @@ static bool is_too_narrow(const struct diagram *diagram)
 static int draw_plain(struct diagram *diagram)
 {
     int top = draw_above(diagram);
-    int beside = diagram->nodes_width < diagram->width ? draw_beside(diagram, top) : 0;
-    int end = draw_below(diagram, draw_nodes(diagram, top, beside * 2 / 3));
+    int end = draw_below(diagram, draw_nodes(diagram, top));
     note_failed_parts(diagram);
-    return top + beside > end ? top + beside : end;
+    return end;
 }
 
 /* Frames around their machines. Returns where they end. */
@@ -766,22 +726,18 @@ static bool draw(struct cs_text *out, const struct cs_brief_marks *marks, int wi
 
 bool cs_svg_design(struct cs_text *out, const struct cs_report *report, const char *shows)
 {
-    const struct cs_brief_marks marks = {.story = report->story,
-                                         .most = CS_BRIEF_MANY,
-                                         .earlier = report->n_others > 0 ? report->others[0]->story
-                                                                         : NULL};
+    const struct cs_brief_marks marks = {
+        .story = report->story, .earlier = report->n_others > 0 ? report->others[0]->story : NULL};
     return draw(out, &marks, CS_BRIEF_WIDTH, shows);
 }
 
-bool cs_svg_design_brief(struct cs_text *out, const struct cs_report *report, int width,
-                         const char *shows)
+bool cs_svg_design_brief(struct cs_text *out, const struct cs_report *report, const char *shows)
 {
     const struct cs_summary *summary = cs_summary_make(report);
     const struct cs_brief_marks marks = {.story = report->story,
                                          .states = cs_states_find(report->story, report->outages),
                                          .at = summary->moment,
                                          .began = summary->trigger == NULL ? 0
-                                                                           : summary->trigger->seq,
-                                         .most = CS_BRIEF_FEW};
-    return draw(out, &marks, width, shows);
+                                                                           : summary->trigger->seq};
+    return draw(out, &marks, CS_BRIEF_WIDTH, shows);
 }

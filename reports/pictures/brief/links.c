@@ -58,7 +58,7 @@ static void find_lines(struct links *links, const struct cs_brief_network *netwo
     for (size_t i = 0; i < count; i++) {
         const struct cs_brief_network *network = &networks[i];
         bool routed = is_routed(links, network);
-        bool shares = network->mark == NULL && (routed || links->marks->most == CS_BRIEF_FEW);
+        bool shares = network->mark == NULL && routed;
         if (!shares || shared == NULL) {
             CS_ASSERT(links->count < MOST_LINES);
             links->lines[links->count++] = (struct line){

@@ -18,7 +18,6 @@ struct cs_brief_marks {
     struct cs_diagram_states states;
     cs_time at;
     uint64_t began; /* the record that began the story: roles have moved since then; 0: none */
-    size_t most;    /* parts of one kind that have a box; the others are counted */
     const struct cs_story *earlier; /* the design that this one is a change of; NULL: none */
 };
 

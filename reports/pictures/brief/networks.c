@@ -85,7 +85,7 @@ struct cs_brief_networks cs_brief_networks(const struct cs_brief_marks *marks,
         }
         networks.list[place] = network;
     }
-    while (networks.count > marks->most) {
+    while (networks.count > CS_BRIEF_MANY) {
         leave_out(&networks);
     }
     return networks;

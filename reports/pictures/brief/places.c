@@ -24,7 +24,6 @@ struct finder {
     const struct cs_brief_marks *marks;
     const struct cs_story *story;
     const struct cs_brief_machines *nodes;
-    bool is_narrow;
     struct entry *list; /* frames first */
     size_t count;
     size_t elsewhere; /* the frame of what is in no other */
@@ -106,7 +105,7 @@ static bool needs_frame(const struct finder *finder, const struct cs_told *domai
             marked_before += other < domain && cs_brief_mark_of(finder->marks, other->id) != NULL;
         }
     }
-    size_t most = cs_brief_is(domain, "host") ? finder->marks->most : CS_BRIEF_MANY;
+    size_t most = CS_BRIEF_MANY;
     return alike <= most || has_node(finder, domain->id) ||
            (marked_before < CS_BRIEF_FEW && cs_brief_mark_of(finder->marks, domain->id) != NULL);
 }
@@ -279,7 +278,7 @@ static void add_storage(struct finder *finder, const struct cs_told *told)
     }
     item.mark = mark_of_storage(finder, item.mark, system);
     item.what = join(finder, is_array ? text_of(finder, CS_T_DIAGRAM_MIRROR) : NULL, " ",
-                     finder->is_narrow ? NULL : parts_of(finder, system));
+                     parts_of(finder, system));
     (void)add(finder, told->id, item, NULL);
 }
 
@@ -313,9 +312,7 @@ static void add_entity(struct finder *finder, const struct cs_told *told)
         (void)add(finder, told->id, item, NULL);
     } else if (cs_is_part(told->id, CS_PT_SWITCH)) {
         const struct cs_brief_item item = item_of(finder, CS_BRIEF_SWITCHES, told);
-        if (!finder->is_narrow || item.mark != NULL) {
-            (void)add(finder, told->id, item, NULL);
-        }
+        (void)add(finder, told->id, item, NULL);
     }
 }
 
@@ -327,9 +324,8 @@ static void add_witness(struct finder *finder, const struct cs_brief_machine *wi
     const char *computer = cs_brief_linked(story, id, "stored-on");
     struct cs_brief_item item = item_of(finder, CS_BRIEF_WITNESS, witness->told);
     item.name = witness->name;
-    item.what = !cs_is_part(computer, CS_PT_COMPUTER) ? witness->purpose
-                : finder->is_narrow
-                    ? cs_story_name(computer)
+    item.what = !cs_is_part(computer, CS_PT_COMPUTER)
+                    ? witness->purpose
                     : CS_FILLED(story->arena, story->language, CS_T_DIAGRAM_SHARE_ON,
                                 {"name", cs_story_name(computer)});
     (void)add(finder, domain_of(finder, id) == NULL && computer != NULL ? computer : id, item,
@@ -380,7 +376,7 @@ static void add_server(struct finder *finder, const struct cs_brief_machine *ser
 static const char *names_in(const struct finder *finder, const struct entry *entry)
 {
     enum { FIRST = 2 };
-    bool has_all = entry->count <= (finder->is_narrow ? FIRST : MOST_NAMES);
+    bool has_all = entry->count <= MOST_NAMES;
     const char *names = NULL;
     for (size_t i = 0; i < (has_all ? entry->count : FIRST); i++) {
         names = join(finder, names, ", ", entry->names[i]);
@@ -417,11 +413,7 @@ static void name_box(const struct finder *finder, struct entry *entry)
     } else if (item->sort == CS_BRIEF_SWITCHES && entry->count == 1 &&
                strstr(item->name, item->what) != NULL) {
         item->what = NULL;
-    } else if (finder->is_narrow && entry->count > 2 && item->sort == CS_BRIEF_SWITCHES) {
-        item->name = item->what;
-        item->what = NULL;
-    } else if (entry->purpose != NULL && entry->count <= 2 &&
-               (finder->is_narrow || item->sort == CS_BRIEF_SERVERS)) {
+    } else if (entry->purpose != NULL && entry->count <= 2 && item->sort == CS_BRIEF_SERVERS) {
         item->what = entry->purpose;
     }
 }
@@ -473,7 +465,6 @@ struct cs_brief_places cs_brief_places(const struct cs_brief_marks *marks,
         .marks = marks,
         .story = story,
         .nodes = nodes,
-        .is_narrow = marks->most == CS_BRIEF_FEW,
         .list = CS_NEW_ARRAY(story->arena, struct entry, story->n_told + OTHERS),
         .count = 1};
     add_frames(&finder);

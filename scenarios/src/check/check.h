@@ -32,6 +32,7 @@ struct cs_unknown {
     const char *word;       /* "SqlPort" */
     const char *subject;    /* "SQL Server's port" */
     const char *what_to_do; /* without the last period */
+    const char *question;   /* what to ask the owner of the cluster: a sentence */
     const char *checks[8];  /* how the ids of the checks that need it begin */
 };
 extern const struct cs_unknown cs_unknowns[CS_UNKNOWN_SUBJECTS];

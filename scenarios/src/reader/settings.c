@@ -323,3 +323,14 @@ const char *const *cs_allowed_names(struct cs_arena *arena, const char *const *o
     *count = n_own + n;
     return all;
 }
+
+void cs_read_assumable_text(struct cs_reader *reader, const cJSON *object, const char *name,
+                            const char **text, bool *is_assumed)
+{
+    const cJSON *item = cs_json_member(object, name);
+    if (!cJSON_IsObject(item)) {
+        cs_read_text_member(reader, object, name, text);
+    } else if (cs_read_assumable(reader, item, is_assumed) != NULL) {
+        cs_read_text_member(reader, item, "value", text);
+    }
+}

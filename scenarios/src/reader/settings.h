@@ -12,6 +12,10 @@ bool cs_read_setting(struct cs_reader *reader, const cJSON *item, const struct c
 /* The item, or the value inside {"value": …, "provenance": …}. NULL after an error. */
 const cJSON *cs_read_assumable(struct cs_reader *reader, const cJSON *item, bool *is_assumed);
 
+/* Reads the text of a member if the object has it; it may be {"value": …} with its provenance. */
+void cs_read_assumable_text(struct cs_reader *reader, const cJSON *object, const char *name,
+                            const char **text, bool *is_assumed);
+
 /* Reads a duration, or {"value": …} with its provenance. Where `never` is not NULL, "never" may
  * stand for the duration, and sets it. Where `between` is not NULL, "between" may stand beside the
  * value, and sets it: the times between which the mean may lie, which lies there itself. */

@@ -202,6 +202,6 @@ Test(subjects, a_sweep_has_a_figure_and_a_verdict_for_each_target)
     expect_has(
         INIT("d.json", "--recording-servers 2 --target Recording=99.95% --target 'Log in=99%'") //
         "@ sweep d.json --vary Failures.ComputerHardware.Every=2y,10y --years 100 --width 999",
-        0, "99.95 % (4 h 23 min)  Met, uncertain: 10y. Missed: 2y\n",
+        0, "99.95 % (4 h 23 min)  Probably met: 10y. Missed: 2y\n",
         "99 % (3 d 16 h)       Met, with every value\n", "  Log in\n");
 }

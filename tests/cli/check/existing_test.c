@@ -10,10 +10,11 @@
 
 Test(existing, what_is_unknown_is_not_checked)
 {
-    expect_is(UNKNOWN "@ check d.json | grep -e backups[.] -e 'No backups' -e build; "
-                      "@ check d.json --json | jq -c '[.not_checked, .unknown[].subject]'; "
-                      "@ check d.json --report r.md >/dev/null; grep -c 'Enter the BackupInt' r.md",
-              0, "Not checked, because unknown: backups.\n[1,\"Backups\"]\n1\n");
+    expect_is(UNKNOWN
+              "@ check d.json | grep -e backups[.] -e 'No backups' -e build; "
+              "@ check d.json --json | jq -c '[.not_checked, .unknown[].subject]'; "
+              "@ check d.json --report r.md >/dev/null; grep -c 'Please tell us .*backed up' r.md",
+              0, "We lack the facts to check backups.\n[1,\"Backups\"]\n1\n");
     expect_is("jq '.SqlServer.Databases[0].BackupInterval=\"1d\"' d.json | @ check - --json | "
               "jq -c '[.unknown, any(.findings[]; .check==\"CHK-STORAGE-BACKUP-NONE\")]'",
               0, "[null,true]\n");
@@ -41,13 +42,11 @@ Test(existing, threshold_zero_is_about_failures_of_resources)
 
 Test(existing, a_report_has_the_origin_and_the_measured_time)
 {
-    expect_is(
-        UNKNOWN "@ run d.json" LOSS " --report r.md --report r.json >/dev/null; "
-                "grep -o -e 'with measured durations' -e '^| Measured' -e 'cluster (today)' "
-                "-e 'The design: Imported from' r.md; "
-                "jq '[..|objects|select(.measured==true)]|length>0' r.json",
-        0,
-        "with measured durations\n| Measured\ncluster (today)\nThe design: Imported from\ntrue\n");
+    expect_is(UNKNOWN "@ run d.json" LOSS " --report r.md --report r.json >/dev/null; "
+                      "grep -o -e '^| Measured' -e 'cluster (today)' "
+                      "-e 'The design: Imported from' r.md; "
+                      "jq '[..|objects|select(.measured==true)]|length>0' r.json",
+              0, "| Measured\ncluster (today)\nThe design: Imported from\ntrue\n");
     expect_is("@ run " CS_SOURCE_DIR
               "/scenarios/designs/xprotect.json --fault 'PowerLoss Cluster1' "
               "--runs 1 --report p.md >/dev/null; grep -c -e '^| Measured' -e 'The design:' p.md",

@@ -88,14 +88,13 @@ Test(check_report, the_report_of_a_run_has_the_findings_by_impact)
 
 Test(check_report, begins_with_a_verdict_and_the_three_largest_risks)
 {
-    expect_is(
-        "@ check " GUIDE " --report x.md >/dev/null; sed '/^| 3 |/q' x.md | "
-        "grep -o -e 'No errors, but resolve 5 warnings.* 3 further risks' -e '## Largest risks' "
-        "-e 'one storage system' -e 'REC2 has no failover' -e 'share a host'",
-        0,
-        "No errors, but resolve 5 warnings, and consider 3 further risks\n"
-        "one storage system\n"
-        "REC2 has no failover\nshare a host\n");
+    expect_is("@ check " GUIDE " --report x.md >/dev/null; sed '/^## Findings/q' x.md | "
+              "grep -o -e 'no errors, but 5 weaknesses' "
+              "-e 'one storage system' -e 'REC2 has no failover' -e 'share a host'",
+              0,
+              "no errors, but 5 weaknesses\n"
+              "one storage system\n"
+              "REC2 has no failover\nshare a host\n");
     expect_is("@ check " PRINTED
               " --json | jq -c '.summary | [.verdict, .headline, (.risks|length)]'",
               0, "[\"errors\",\"Not ready to build: correct 6 errors first\",3]\n");

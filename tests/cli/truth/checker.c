@@ -56,6 +56,7 @@ const char *check_summary(struct evidence *evidence)
     evidence->findings.length = 0;
     check_events(evidence);
     check_services(evidence);
+    check_story(evidence);
     check_diagram(evidence);
     check_infrastructure(evidence);
     check_formats(evidence);

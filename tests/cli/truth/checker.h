@@ -31,6 +31,7 @@ const char *check_summary(struct evidence *evidence);
 
 void check_events(struct evidence *evidence);
 void check_services(struct evidence *evidence);
+void check_story(struct evidence *evidence);
 void check_diagram(struct evidence *evidence);
 void check_infrastructure(struct evidence *evidence);
 void check_formats(struct evidence *evidence);

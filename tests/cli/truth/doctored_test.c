@@ -211,3 +211,50 @@ Test(doctored, a_restart_by_the_hypervisor)
     set_text(event("vm-restart"), "kind", "repair");
     expect_finding("state: record");
 }
+
+/* Replaces the first occurrence in the story. */
+static void retell(const char *old, const char *new)
+{
+    const char *text = text_in(summary(), "sentence");
+    const char *at = strstr(text, old);
+    cr_assert_not_null(at, "no \"%s\" in: %s", old, text);
+    set_text(summary(), "sentence",
+             cs_arena_printf(arena, "%.*s%s%s", (int)(at - text), text, new, at + strlen(old)));
+}
+
+Test(doctored, the_story_of_a_failover)
+{
+    begin(GUIDE "--fault 'PowerLoss Cluster1'");
+    retell("Cluster2 takes over", "Cluster1 takes over");
+    expect_finding("story: no such takeover");
+    retell("After ", "After 1 h ");
+    expect_finding("story: no such takeover");
+    retell("then need ", "then need 1 h ");
+    expect_finding("story: the services need another time");
+    retell("Recording continues.", "It restarts, so no failover is needed.");
+    expect_finding("story: a role moves");
+    set_text(summary(), "headline", "If Cluster1 crashes, no service is interrupted.");
+    expect_finding("story: other faults");
+    set_text(summary(), "headline", "During this maintenance, no service is interrupted.");
+    expect_finding("story: client/Log in is interrupted");
+}
+
+Test(doctored, the_story_of_repeated_crashes)
+{
+    begin("'" CS_SOURCE_DIR "/scenarios/xprotect/xp-six-hour-threshold.json'");
+    retell(" crash ", " crash 1");
+    expect_finding("story: other crashes");
+    retell("from the first ", "from the first 1");
+    expect_finding("story: 5 crashes before the limit");
+    retell("allows only two", "allows only one");
+    expect_finding("story: no such limit");
+}
+
+Test(doctored, the_story_of_a_repair)
+{
+    begin(DISK_LOST);
+    retell("the repair takes ", "the repair takes 1 h ");
+    expect_finding("story: nothing happens after");
+    retell("work again ", "work again 1 h ");
+    expect_finding("story: the services are back after");
+}

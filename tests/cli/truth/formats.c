@@ -90,7 +90,7 @@ static void require_row(const struct view *view, const cJSON *row, bool has_targ
             text_in(row, columns[1]), text_in(row, columns[2]), text_in(row, "result"));
 }
 
-/* A terminal does without context, and without a clock for a story of one step. */
+/* A terminal does without context, and without a list of one step: the lead has told that. */
 static void require_step(const struct view *view, const cJSON *event, bool is_alone)
 {
     static const char *const essential[] = {"failover", "limit", "action", "omitted"};
@@ -98,10 +98,22 @@ static void require_step(const struct view *view, const cJSON *event, bool is_al
     for (size_t i = 0; i < CS_LEN(essential); i++) {
         may_lack = may_lack && !is(text_in(event, "kind"), essential[i]);
     }
-    const char *time = view->format == TERMINAL && is_alone ? "" : text_in(event, "time");
-    if (!may_lack) {
-        require_text(view, cs_arena_printf(view->evidence->facts->arena, "%s %s", time,
-                                           text_in(event, "text")));
+    if (!may_lack && !(view->format == TERMINAL && is_alone)) {
+        require_text(view, cs_arena_printf(view->evidence->facts->arena, "%s %s",
+                                           text_in(event, "time"), text_in(event, "text")));
+    }
+}
+
+/* The story tells a further fault among the first ones, and the limit of repeated crashes in words
+ * of its own, which check_story verifies. */
+static void require_statement(const struct view *view, const cJSON *summary, const cJSON *item)
+{
+    const char *text = text_in(item, "text");
+    if (is(text_in(item, "kind"), "other-fault") && strstr(text, ". ") != NULL) {
+        require_text(view, strstr(text, ". ") + strlen(". "));
+    } else if (!is(text_in(item, "kind"), "failover-limit") ||
+               strstr(text_in(summary, "sentence"), "but the cluster allows only ") == NULL) {
+        require_text(view, text);
     }
 }
 
@@ -121,11 +133,7 @@ static void check_format(const struct view *view, const cJSON *summary)
     for (size_t i = 0; i < CS_LEN(lists); i++) {
         cJSON_ArrayForEach(item, member(summary, lists[i]))
         {
-            const char *text = text_in(item, "text");
-            /* A further cause may stand among the first, with a capital letter. */
-            bool is_cause = strcmp(text_in(item, "kind"), "other-fault") == 0 &&
-                            strstr(text, ": ") != NULL;
-            require_text(view, is_cause ? strstr(text, ": ") + strlen(": a") : text);
+            require_statement(view, summary, item);
         }
     }
     int steps = 0;

@@ -183,11 +183,13 @@ static void check_headline(struct evidence *evidence, const cJSON *summary)
     int64_t start = facts->end - span - number_in(summary, "zero_us"); /* of a lasting outage */
     require(evidence,
             lead->lasts ? says_for(headline, "still unavailable after ", span) ||
+                              says_for(headline, "for at least ", span) ||
                               says_for(headline, " writes after ", span) ||
                               says_for(headline, " stops after ", start) ||
                               (strstr(headline, " until ") != NULL && span >= INT64_C(60000000))
                         : says_for(headline, "unavailable for ", span) ||
                               says_for(headline, " writes for ", span) ||
+                              says_for(headline, "not recorded for ", span) ||
                               says_for(headline, "log in for ", span),
             "time: the headline lacks %lld us: %s", (long long)span, headline);
 }

@@ -94,7 +94,7 @@ Test(weak_points, a_node_that_is_no_possible_owner_is_named_and_recommended)
         "endswith(\", then server hardware failure (N2)\"))) | "
         ".reason, .text.recommendation' j",
         0,
-        "N3 was up, but could not take over: it is not a possible owner of App Service.\n"
+        "N3 is up, but cannot take over: it is not a possible owner of App Service.\n"
         "Make every node a possible owner of App\n");
 }
 

@@ -441,7 +441,9 @@ static void read_edition(struct cs_reader *reader, const cJSON *item, struct cs_
     }
     const cJSON *edition = cs_json_member(item, "Edition");
     size_t choice = 0;
-    sql->has_edition = edition != NULL;
+    bool is_assumed = false;
+    edition = edition == NULL ? NULL : cs_read_assumable(reader, edition, &is_assumed);
+    sql->has_edition = edition != NULL && !is_assumed;
     if (edition != NULL &&
         cs_read_choice(reader, edition, "an edition of SQL Server", names, CS_EDITIONS, &choice)) {
         sql->edition = (enum cs_edition)choice;
@@ -484,7 +486,7 @@ static void read_sql_members(struct cs_design_reader *d, const cJSON *item)
     if (instance != NULL && !cs_read_name(reader, instance, &sql->instance)) {
         sql->instance = "MSSQLSERVER";
     }
-    cs_read_text_member(reader, item, "Version", &sql->version);
+    cs_read_assumable_text(reader, item, "Version", &sql->version, &sql->assumes_version);
     read_edition(reader, item, sql);
     const cJSON *port = cs_json_member(item, "Port");
     if (port != NULL && !cs_read_integer(reader, port, 1, 65535, "(a TCP port)", &sql->port)) {

@@ -437,7 +437,7 @@ static void read_installation(struct cs_design_reader *d, const cJSON *item)
                                                   CS_SCOPE_XPROTECT, &count);
     xprotect->present = true;
     cs_check_members(reader, item, "XProtect", allowed, count);
-    cs_read_text_member(reader, item, "Product", &xprotect->product);
+    cs_read_assumable_text(reader, item, "Product", &xprotect->product, &xprotect->assumes_product);
     cs_read_text_member(reader, item, "Version", &xprotect->version);
     cs_read_settings(reader, item, CS_SCOPE_XPROTECT, d->design->windows, xprotect->props, NULL);
     read_flag(reader, item, "StorageAccess", &xprotect->storage_access);

@@ -1,14 +1,8 @@
-#include "reports/pictures/brief/phases.h"
+#include "reports/pictures/phase_boxes.h"
 
 #include <string.h>
 
 #include "reports/document/summary.h"
-
-enum { PADDING = 3 * CS_POINT, BOX_HEIGHT = 33 * CS_POINT };
-
-static const struct cs_brief_font names = {78, false};
-static const struct cs_brief_font lengths = {76, false};
-static const struct cs_brief_font sources = {74, false};
 
 /* ---- Names ---- */
 
@@ -129,7 +123,6 @@ struct cs_phase_boxes cs_phase_boxes_of(const struct cs_story *story,
             continue;
         }
         const char *name = name_of(story, phase);
-        enum cs_fixed_text source = cs_phase_source(phase);
         if (boxes.count == 0 || strcmp(boxes.list[boxes.count - 1].name, name) != 0) {
             boxes.list[boxes.count++] = (struct cs_phase_box){.from = phase->from, .name = name};
         }
@@ -137,16 +130,8 @@ struct cs_phase_boxes cs_phase_boxes_of(const struct cs_story *story,
         box->to = phase->to;
         box->length = to_second(box->to - boxes.list[0].from) -
                       to_second(box->from - boxes.list[0].from);
-        box->assumed += source == CS_T_FIRST_ASSUMED ? length : 0;
-        box->source = length > box->longest ? source : box->source;
-        box->longest = length > box->longest ? length : box->longest;
     }
     return boxes;
-}
-
-static int width_of(const struct cs_brief_axis *axis, const struct cs_phase_box *box)
-{
-    return cs_brief_axis_x(axis, box->to) - cs_brief_axis_x(axis, box->from);
 }
 
 const char *cs_phase_boxes_text(const struct cs_story *story, const struct cs_phase_boxes *boxes)
@@ -167,120 +152,4 @@ const char *cs_phase_boxes_text(const struct cs_story *story, const struct cs_ph
                ? list
                : CS_FILLED(story->arena, story->language, CS_T_LIST_AND_MORE, {"list", list},
                            {"count", cs_arena_printf(story->arena, "%zu", count - MOST)});
-}
-
-/* ---- Where the lengths come from ---- */
-
-/* Assumed where a tenth or more of it is. */
-static enum cs_fixed_text source_of(const struct cs_phase_box *box)
-{
-    enum { SHARE = 10 };
-    return box->assumed > 0 && box->assumed >= (box->to - box->from) / SHARE ? CS_T_FIRST_ASSUMED
-                                                                             : box->source;
-}
-
-/* `assumed`: so much of what has another source. */
-static const char *source_text(const struct cs_story *story, enum cs_fixed_text source,
-                               cs_time assumed, int room)
-{
-    static const struct {
-        enum cs_fixed_text source, text;
-    } mixed[] = {{CS_T_FIRST_DOCUMENTED, CS_T_BRIEF_MOSTLY_DOCUMENTED},
-                 {CS_T_FIRST_CONFIGURED, CS_T_BRIEF_MOSTLY_CONFIGURED},
-                 {CS_T_FIRST_MEASURED, CS_T_BRIEF_MOSTLY_MEASURED},
-                 {CS_T_FIRST_CHOSEN, CS_T_BRIEF_MOSTLY_CHOSEN}};
-    static const struct {
-        enum cs_fixed_text source, text;
-    } texts[] = {{CS_T_FIRST_ASSUMED, CS_T_BRIEF_ASSUMED},
-                 {CS_T_FIRST_ASSUMED, CS_T_ASSUMED_LABEL},
-                 {CS_T_FIRST_DOCUMENTED, CS_T_BRIEF_DOCUMENTED},
-                 {CS_T_FIRST_CONFIGURED, CS_T_BRIEF_CONFIGURED},
-                 {CS_T_FIRST_MEASURED, CS_T_MEASURED},
-                 {CS_T_FIRST_CHOSEN, CS_T_BRIEF_CHOSEN}};
-    for (size_t i = 0; assumed >= CS_SECOND && i < CS_LEN(mixed); i++) {
-        const char *text = story->language->texts[mixed[i].text];
-        if (mixed[i].source == source && cs_brief_width(&sources, text) <= room) {
-            return text;
-        }
-    }
-    for (size_t i = 0; i < CS_LEN(texts); i++) {
-        const char *text = story->language->texts[texts[i].text];
-        if (texts[i].source == source && cs_brief_width(&sources, text) <= room) {
-            return text;
-        }
-    }
-    return NULL;
-}
-
-static void draw_sources(const struct cs_brief *brief, const struct cs_story *story,
-                         const struct cs_brief_axis *axis, const struct cs_phase_boxes *boxes,
-                         int top)
-{
-    size_t end = 0;
-    for (size_t i = 0; i < boxes->count; i = end) {
-        enum cs_fixed_text source = source_of(&boxes->list[i]);
-        cs_time assumed = boxes->list[i].assumed;
-        for (end = i + 1; end < boxes->count && source_of(&boxes->list[end]) == source; end++) {
-            assumed += boxes->list[end].assumed;
-        }
-        int left = cs_brief_axis_x(axis, boxes->list[i].from) + CS_POINT;
-        int right = cs_brief_axis_x(axis, boxes->list[end - 1].to) - CS_POINT;
-        const char *text = source_text(story, source, assumed, right - left + CS_POINT);
-        if (text == NULL) {
-            continue;
-        }
-        int width = cs_brief_width(&sources, text);
-        const struct cs_brief_box behind = {left, top + 4 * CS_POINT, width, 9 * CS_POINT};
-        cs_brief_line(brief, "b-bracket", left, top, left, top + 3 * CS_POINT);
-        cs_brief_line(brief, "b-bracket", left, top + 3 * CS_POINT, right, top + 3 * CS_POINT);
-        cs_brief_line(brief, "b-bracket", right, top, right, top + 3 * CS_POINT);
-        cs_brief_rect(brief, "b-paper", &behind, 0);
-        cs_brief_text(brief, "b-soft", &sources, CS_BRIEF_START, left, top + 11 * CS_POINT, text,
-                      NULL);
-    }
-}
-
-/* Its length, and above that its name, as far as they have room. False: the name has none. */
-static bool draw_box(const struct cs_brief *brief, const struct cs_phase_box *box,
-                     const struct cs_brief_box *place)
-{
-    struct cs_text words = {0};
-    const struct cs_brief aside = {&words, brief->arena};
-    const struct cs_brief_paragraph name = {
-        .class = "b-ink", .font = &names, .text = enlarged(brief->arena, box->name)};
-    const char *length = cs_doc_minutes(brief->arena, box->length);
-    int x = place->x + PADDING;
-    int room = place->width - PADDING;
-    int line = place->y + BOX_HEIGHT - 4 * CS_POINT;
-    bool has_length = cs_brief_width(&lengths, length) <= room;
-    bool has_name = has_length && cs_brief_word_width(brief->arena, &names, name.text) <= room &&
-                    cs_brief_paragraph(&aside, &name, x, place->y + 2 * CS_POINT, room) <=
-                        line - lengths.size;
-    cs_brief_rect(brief, "b-box", place, 0);
-    cs_text_puts(brief->out, has_name ? words.bytes : "");
-    cs_text_free(&words);
-    if (has_length) {
-        cs_brief_text(brief, "b-soft", &lengths, CS_BRIEF_START, x, line, length,
-                      has_name ? NULL : name.text);
-    }
-    return has_name;
-}
-
-int cs_brief_phases_draw(const struct cs_brief *brief, const struct cs_story *story,
-                         const struct cs_brief_axis *axis, const struct cs_phases *phases, int top,
-                         const char **list)
-{
-    enum { SOURCES = 17 * CS_POINT };
-    const struct cs_phase_boxes boxes = cs_phase_boxes_of(story, phases);
-    bool all_named = true;
-    for (size_t i = 0; i < boxes.count; i++) {
-        const struct cs_phase_box *box = &boxes.list[i];
-        const struct cs_brief_box place = {cs_brief_axis_x(axis, box->from), top,
-                                           width_of(axis, box), BOX_HEIGHT};
-        bool has_name = draw_box(brief, box, &place);
-        all_named = all_named && (has_name || box->length == 0);
-    }
-    draw_sources(brief, story, axis, &boxes, top + BOX_HEIGHT + 4 * CS_POINT);
-    *list = all_named ? "" : cs_phase_boxes_text(story, &boxes);
-    return boxes.count == 0 ? top : top + BOX_HEIGHT + SOURCES;
 }

@@ -1,0 +1,97 @@
+/* tests/cli/test/report_test.c: `test --report`, the failover test report. */
+#include <criterion/criterion.h>
+
+#include "tests/cli/support.h"
+
+#define DESIGN(options)                                                                            \
+    "@ init design d.json " options " >log; @ init suite t --design d.json >log; "
+#define GUIDE DESIGN("--template guide --target 'Log in=5m'")
+
+Test(suite_report, is_written_when_tests_fail_and_keeps_their_status)
+{
+    expect_that(GUIDE "@ test t --quiet --report r.md; echo status $?; grep '^# [A-Z]' r.md",
+                .has = {"status 1",
+                        "# Failover test report\n# Summary\n# Test 1: Node restart\n"
+                        "# Test 2: Disk loss\n# Test 3: Repeated crashes\n"
+                        "# Tests 4 and 5: Configuration change\n",
+                        ": Faults without an outage\n# Design and assumptions\n"});
+}
+
+Test(suite_report, says_what_fails_what_to_do_and_what_that_gains)
+{
+    expect_that(GUIDE "@ test t --short --report r.md >log; cat r.md",
+                .has = {"That takes longer in tests 2 and 3.",
+                        "Recording is interrupted in test 11.",
+                        "All nodes need what fails, so a failover does not help.",
+                        "Raise the failover limit of the Management Server from 2 to 6",
+                        "In test 3, the downtime falls from ",
+                        "Take the services offline before a configuration change",
+                        "The steps are on the page of test 4."},
+                .lacks = {"# Test 1", ".json"});
+}
+
+Test(suite_report, without_targets_it_counts_where_help_is_needed)
+{
+    expect_that(DESIGN("--template sql") "@ test t --quiet --report r.md; echo status $?; cat r.md",
+                .has = {"status 0", "tests, the services do not return without help.",
+                        "No target was set for the length of an outage."},
+                .lacks = {"Missed", "Recording"});
+}
+
+Test(suite_report, the_procedure_comes_before_what_happens_without_it)
+{
+    expect_that(GUIDE "@ test t --report r.md >log; sed -n '/^# Tests 4/,/^## Timeline/p' r.md",
+                .has = {"During a configuration change, nobody can log in for ",
+                        "## The procedure that works\n\n1. **Take the XProtect services offline",
+                        "3. **Bring the services online again, and check that you can log in.**"
+                        "\n\n## Without this procedure\n",
+                        "We tried that in test 5, and the change was lost in "});
+}
+
+Test(suite_report, a_test_that_fails_for_another_reason_is_no_good_news)
+{
+    expect_that(DESIGN("--template sql") "sed -i '0,/\"atMost\": \"[0-9ms]*\"/s//\"atMost\": "
+                                         "\"1s\"/' t/node-restart.json; echo '{\"until\": 1}' "
+                                         ">t/broken.json; @ test t --quiet --report r.md; "
+                                         "echo status $?; cat r.md",
+                .has = {"status 2", "**1 of ", " tests did not end as expected.**",
+                        "The system did not behave as expected in test 1.", "Not as expected",
+                        "One further test could not be run.",
+                        "## Tests that could not be run\n\n- t/broken"});
+}
+
+Test(suite_report, every_format_has_the_cover_and_a_page_for_each_story)
+{
+    expect_that(GUIDE "@ test t --customer 'Søn & <Co>' --report r.pdf --report r.html --report "
+                      "r.docx >log; pdftotext -f 5 -l 5 r.pdf - | tr '\\n' ' '; "
+                      "grep -o ' id=\"[^\"]*\"' r.html | sort | uniq -d | sed 's/^/twice/'; "
+                      "grep -o 'Søn &amp; &lt;Co&gt;' r.html | sed 's/^/html /'; "
+                      "grep -ac 'Test 3: Repeated crashes' r.docx | sed 's/^/word /'",
+                .has = {"Søn & <Co>", "Test 3: Repeated crashes", "keeps crashing", "6-hour period",
+                        "How sure this is", "html Søn", "word 1"},
+                .lacks = {"twice", "Test 4"});
+}
+
+/* Whatever the length of the overview, no line of it stands in the foot of a page. */
+Test(suite_report, no_text_runs_into_the_foot)
+{
+    expect_that(
+        GUIDE "for f in t/*.json; do rm $f; @ test t --short --author A --report r.pdf >log 2>&1; "
+              "pdftotext -bbox r.pdf - | awk -F'\"' '/<word/ && $4 < 800 && $8 > 800 { print "
+              "\"low\", $9 }'; done; echo done",
+        .is = "done\n");
+}
+
+Test(suite_report, is_the_same_on_any_number_of_threads)
+{
+    expect_that(GUIDE "@ test t --jobs 1 --report 1.md >log; @ test t --jobs 3 --report 3.md >log; "
+                      "test -s 1.md && cmp 1.md 3.md && echo same",
+                .is = "same\n");
+}
+
+Test(suite_report, refuses_what_is_no_document_before_any_test_runs)
+{
+    expect_that(GUIDE "@ test t --report r.csv", .status = 2, .says = {"r.csv", ".pdf"});
+    expect_that("@ test t --report r.md --list", .status = 2, .says = {"remove --report"});
+    expect_that("@ test t --report r.md --watch", .status = 2, .says = {"--watch and --report"});
+}
