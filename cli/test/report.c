@@ -73,6 +73,9 @@ static bool add_test(const struct maker *maker, size_t place)
     }
     const struct cs_first_run *run = &maker->runs[place];
     struct cs_arena *arena = maker->arenas[place];
+    for (int i = 0; i < run->scenario->design->n_targets; i++) {
+        test->has_availability_target |= run->scenario->design->targets[i].availability > 0;
+    }
     const struct cs_judgement *judgement = cs_oracle_judge(arena, run->trace);
     const struct cs_report own = cs_report_of_run(run->trace, &maker->wish->cover, judgement, "");
     const size_t count = (size_t)cs_runs_default(cs_replication_records(run->trace));

@@ -385,8 +385,14 @@ static const char *problem_of(const struct cs_summary *summary)
     if (undone && has_work(summary)) {
         return fixed(report, CS_T_LEAD_UNDONE);
     }
+    bool is_news = false;
+    for (size_t i = 0; undone && i < report->notices->count; i++) {
+        const struct cs_notice *notice = &report->notices->list[i];
+        is_news = is_news ||
+                  (notice->kind == CS_NOTICE_UNDONE && !is_needless_help(summary, notice->seq));
+    }
     /* What people lose matters more, and the story has the action. */
-    return (undone || report->judgement->no_effect_count > 0) && !cs_summary_has_harm(summary)
+    return (is_news || report->judgement->no_effect_count > 0) && !cs_summary_has_harm(summary)
                ? fixed(report, CS_T_LEAD_NO_EFFECT)
                : NULL;
 }

@@ -34,6 +34,9 @@ static const char *extent_of(const struct cs_report *report, const struct cs_par
     bool lasts = loss->ongoing > 0 && loss->time->n_outages == 1;
     const char *text = cs_cameras_text(report->story, report->outages,
                                        lasts ? loss->is_ongoing : loss->is_affected);
+    if (text != NULL && loss->varies && !lasts && loss->most == loss->servers) {
+        return report->story->language->texts[CS_T_HARM_UP_TO_ALL];
+    }
     if (text == NULL) {
         text = FILLED(report, CS_T_HARM_SERVERS,
                       {"count", cs_count_text(report->story, lasts ? loss->ongoing : loss->most)},

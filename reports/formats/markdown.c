@@ -82,6 +82,10 @@ static void table(struct cs_text *out, const struct cs_block *block)
     for (size_t i = 0; i < block->n_words; i++) {
         cs_text_puts(out, block->words[i].below ? "| – " : "| ");
         inked(out, &block->words[i]);
+        if (block->words[i].more != NULL && block->words[i].more[0] != '\0') {
+            cs_text_puts(out, " ");
+            plain(out, block->words[i].more);
+        }
         cs_text_puts(out, (i + 1) % block->n_columns == 0 ? " |\n" : " ");
     }
     cs_text_puts(out, "\n");

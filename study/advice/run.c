@@ -88,15 +88,35 @@ static bool is_limit(const struct cs_expect_verdict *verdict)
                                         strcmp(verdict->expect->what, "loss-at-most") == 0));
 }
 
+/* The same expectation in the changed design, from the place `next` on, which it advances; NULL. A
+ * change that adds a part also adds expectations where the scenario has a "*". */
+static const struct cs_expect_verdict *counterpart(const struct cs_judgement *judgement,
+                                                   const struct cs_expect_verdict *of, size_t *next)
+{
+    for (size_t i = *next; i < judgement->expectation_count; i++) {
+        const struct cs_record *it = judgement->expectations[i].expect;
+        if (it == NULL || of->expect == NULL
+                ? it == of->expect
+                : strcmp(it->what, of->expect->what) == 0 &&
+                      (it->subject == of->expect->subject ||
+                       cs_same_text(it->subject, of->expect->subject))) {
+            *next = i + 1;
+            return &judgement->expectations[i];
+        }
+    }
+    return NULL;
+}
+
 /* The operator's procedure is the only way out of its outage, even if it loses data. */
 static void compare_verdicts(const struct cs_judgement *before, const struct cs_judgement *after,
                              struct cs_trial *trial)
 {
-    bool worse = after->no_effect_count > before->no_effect_count ||
-                 after->expectation_count != before->expectation_count;
-    for (size_t i = 0; !worse && i < after->expectation_count; i++) {
+    bool worse = after->no_effect_count > before->no_effect_count;
+    size_t next = 0;
+    for (size_t i = 0; !worse && i < before->expectation_count; i++) {
         const struct cs_expect_verdict *was = &before->expectations[i];
-        bool passes = after->expectations[i].verdict == CS_VERDICT_PASS;
+        const struct cs_expect_verdict *is = counterpart(after, was, &next);
+        bool passes = is != NULL && is->verdict == CS_VERDICT_PASS;
         worse = was->verdict == CS_VERDICT_PASS && !passes && is_limit(was);
         if (worse && trial->candidate->remedy == CS_R_RUNBOOK && is_target(was) &&
             !cs_is_outage_target(was)) {

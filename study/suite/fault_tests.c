@@ -286,6 +286,17 @@ static void lose_recorders(struct cs_test_draft *draft, bool is_hot)
                             cs_draft_span(draft, CS_TEST_REPAIR));
 }
 
+static void lose_lone_recorder(struct cs_test_draft *draft, const struct cs_component *recorder)
+{
+    lose_in_turn(draft, &recorder->computer, 1);
+    draft->promise = CS_PROMISE_AFTER_WAIT;
+    draft->is_of_recorders = true;
+    draft->title = "Loss of a recording server without a standby";
+    draft->description = CS_DRAFT_TEXT(
+        draft, "%s loses power for %s. Its cameras must be recorded again when it is back.",
+        draft->design->computers[recorder->computer].name, cs_draft_span(draft, CS_TEST_REPAIR));
+}
+
 /* ---- Any failure of the catalogue ---- */
 
 static cs_time mean_start(const struct cs_design *design)
@@ -402,6 +413,9 @@ void cs_draft_test(struct cs_test_draft *draft, const struct cs_design_test *tes
         break;
     case CS_TEST_RECORDER:
         lose_recorders(draft, test->subject == 1);
+        break;
+    case CS_TEST_LONE_RECORDER:
+        lose_lone_recorder(draft, &draft->design->components[test->subject]);
         break;
     case CS_TEST_SURVIVED:
         survive(draft, test->failure);

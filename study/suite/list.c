@@ -1,6 +1,7 @@
 /* Which tests a design gets. */
 #include <string.h>
 
+#include "campaign/measure.h"
 #include "models/sql/hosting.h"
 #include "sim/base/caseless.h"
 #include "study/suite/draft.h"
@@ -41,6 +42,25 @@ static bool has_standby(const struct cs_design *design, bool is_hot)
         }
     }
     return false;
+}
+
+/* The first recording server without a standby whose outage a target limits; CS_NONE. */
+static int lone_recorder(struct cs_arena *arena, const struct cs_design *design)
+{
+    for (int c = 0; c < design->n_components; c++) {
+        const struct cs_component *it = &design->components[c];
+        if (it->type != CS_C_RECORDING_SERVER || it->computer == CS_NONE ||
+            it->recorder.n_standbys > 0 || cs_is_main_computer(design, it->computer)) {
+            continue;
+        }
+        const struct cs_service_target *target = cs_target_of(
+            design, cs_arena_printf(arena, "client/%s, %s",
+                                    cs_client_types[CS_CLIENT_RECORDING].name, it->name));
+        if (target != NULL && cs_outage_limit(target, CS_AFTER_NODE) > 0) {
+            return c;
+        }
+    }
+    return CS_NONE;
 }
 
 /* The first network of the machine with this Role; CS_NONE. */
@@ -216,7 +236,7 @@ static void add_survived(struct listing *listing, const struct cs_tested *tested
 
 struct cs_design_tests cs_design_tests(struct cs_arena *arena, const struct cs_tested *tested)
 {
-    enum { FIXED = 16 }; /* more than the tests that don't depend on a list of the design */
+    enum { FIXED = 17 }; /* more than the tests that don't depend on a list of the design */
     const struct cs_design *design = tested->design;
     const int room = FIXED + design->n_nodes + design->n_networks + design->n_resources +
                      tested->n_survived;
@@ -241,6 +261,10 @@ struct cs_design_tests cs_design_tests(struct cs_arena *arena, const struct cs_t
     }
     if (has_standby(design, true)) {
         add(&listing, CS_TEST_RECORDER, 1, "recorder-hot-standby", "");
+    }
+    const int lone = lone_recorder(arena, design);
+    if (lone != CS_NONE) {
+        add(&listing, CS_TEST_LONE_RECORDER, lone, "recorder-loss", "");
     }
     CS_ASSERT(listing.tests.count <= (size_t)room);
     return listing.tests;

@@ -23,8 +23,9 @@ enum cs_test_kind {
     CS_TEST_SERVICE_CRASH, /* of the resource `subject` */
     CS_TEST_PAIR_CRASH,    /* of the component `subject` on a pair; CS_NONE: of SQL Server */
     CS_TEST_RECORDER, /* of the servers with a hot standby if `subject` is 1, else of the others */
-    CS_TEST_SURVIVED, /* of a `failure` against which the design has a spare part */
-    CS_TEST_STORAGE,  /* this and the next are in no suite */
+    CS_TEST_LONE_RECORDER, /* of the component `subject`, which has a target and no standby */
+    CS_TEST_SURVIVED,      /* of a `failure` against which the design has a spare part */
+    CS_TEST_STORAGE,       /* this and the next are in no suite */
     CS_TEST_CATALOGUE
 };
 

@@ -295,7 +295,7 @@ Test(misreading, services_with_the_same_causes_share_a_table)
 
 Test(misreading, futile_retries_count_as_waiting_for_the_repair)
 {
-    expect_is(INIT ">o; " RUN LONG_REPAIR FIND "'We chose 3 h as the time' | uniq | wc -l", 0,
+    expect_is(INIT ">o; " RUN LONG_REPAIR FIND "'that makes up 3 h of this' | uniq | wc -l", 0,
               "1\n");
 }
 

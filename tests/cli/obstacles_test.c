@@ -116,7 +116,7 @@ Test(risks, name_what_disables_the_next_failover)
 #undef CRASH
     expect_found(GUIDE "--fault 'PowerLoss REC1'", "", "failover recording server (FOREC1)");
     expect_found(GUIDE "--fault 'PowerLoss FOREC1'", "", "cannot take over");
-    expect_found(GUIDE "--fault FailStorage --until 1h", "shared-storage ", "tokens expire");
+    expect_found(GUIDE "--fault FailStorage --until 1h", "shared-storage ", "sessions expire");
 }
 
 static bool ends_without_a_service(const struct findings *found)

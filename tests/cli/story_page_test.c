@@ -135,3 +135,44 @@ Test(story_page, other_documents_say_what_to_do)
                 .has = {"**With B (Quick), log-in is unavailable for ",
                         "For this situation, prefer B (Quick)."});
 }
+
+#define TRACED(name, options) "@ run d.json --runs 1 --trace " name ".jsonl " options " >log; "
+#define COMPARED(traces)                                                                           \
+    "@ report " traces " --short -o r.md >log; sed -n '/^[*][*]/,/^##/p' r.md | head -4"
+
+Test(story_page, a_comparison_prefers_nothing_by_chance)
+{
+    expect_that(
+        GUIDE "for s in 1 2 3 4 5 6 7 8; do " TRACED(
+            "$s", "--seed $s --fault 'PowerLoss N1'") "done; for s in 2 3 4 5 6 7 8; "
+                                                      "do " COMPARED("1.jsonl $s.jsonl") "; done",
+        .has = {"is clearly better"}, .lacks = {"prefer"});
+    expect_that(TRACED("disk", "--fault 'FailDisk Data'") COMPARED("1.jsonl disk.jsonl"),
+                .has = {"The runs are of different faults"});
+}
+
+Test(story_page, a_comparison_of_three_names_the_one_to_avoid)
+{
+    expect_that(
+        GUIDE TRACED("a", "--fault 'PowerLoss N1'") TRACED(
+            "b", "--seed 2 --fault 'PowerLoss N1'") "@ init design d.json --force --template "
+                                                    "xprotect --nodes S >log; " TRACED(
+                                                        "c", "--fault 'PowerLoss S'")
+                                                        COMPARED("a.jsonl c.jsonl b.jsonl"),
+        .has = {"With B (c), it does not.", "prefer A (a) or C (b)."});
+}
+
+Test(story_page, a_standby_leaves_only_earlier_recordings_to_wait_for_the_repair)
+{
+    expect_that(GUIDE "@ run d.json --fault 'PowerLoss REC1' --fault 'PowerOn REC1 after 30m' "
+                      "--runs 1 --width 900",
+                .has = {"Earlier recordings can be played back again "},
+                .lacks = {"All services work again"});
+}
+
+Test(story_page, a_failover_between_sites_is_told_as_one)
+{
+    expect_that("@ init design d.json --template xprotect --sites 2 --target 'Log in=5m' >log; @ "
+                "run d.json --fault 'Freeze N1' --width 900",
+                .has = {", N2 takes over ", "(HostRecordTTL)"}, .lacks = {"no single change"});
+}

@@ -40,7 +40,7 @@ Test(what_if, ends_after_an_hour_when_nothing_is_pending)
 
 Test(what_if, a_target_is_undecided_while_a_consequence_is_pending)
 {
-    expect_has(GUIDE VIDEO "--fault FailStorage --until 1h --width 200", 4, "tokens expire");
+    expect_has(GUIDE VIDEO "--fault FailStorage --until 1h --width 200", 4, "sessions expire");
     expect_has(GUIDE "--target 'Log in=5m' --fault 'RemoveCertificate Cluster1' --until 11m "
                      "--width 200",
                4, "IIS restarts");

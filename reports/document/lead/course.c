@@ -172,15 +172,18 @@ static enum cs_course_kind kind_of(const struct cs_summary *summary,
     if (is_unnoticed(delays)) {
         return CS_COURSE_UNNOTICED;
     }
+    /* A wait for DNS records is part of a failover between subnets. */
+    const bool is_undelayed = delays->count == (course->moves.count > 0 &&
+                                                cs_delay_like(delays, CS_B_CACHED) != NULL);
     if (planned) {
-        return delays->count == 0 && !course->outage->lasts ? CS_COURSE_WORK_DONE : CS_COURSE_OTHER;
+        return is_undelayed && !course->outage->lasts ? CS_COURSE_WORK_DONE : CS_COURSE_OTHER;
     }
     const struct cs_final own = cs_ending_of(story, course->outage);
     if (own.repair != NULL || cs_outage_awaits_repair(story, course->served, course->outage)) {
         return CS_COURSE_REPAIR;
     }
-    return own.state == CS_FINAL_RECOVERED && delays->count == 0 ? kind_of_recovery(course)
-                                                                 : CS_COURSE_OTHER;
+    return own.state == CS_FINAL_RECOVERED && is_undelayed ? kind_of_recovery(course)
+                                                           : CS_COURSE_OTHER;
 }
 
 /* A headline with "If" blames the situation, so that must have caused the outage. */

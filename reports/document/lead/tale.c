@@ -407,6 +407,24 @@ static void say_action(const struct cs_summary *summary, struct cs_text *out)
     cs_say_sentence(out, cs_text_keep(report->story->arena, &deed));
 }
 
+/* Whether all that waited for the help were earlier recordings. */
+static bool only_recordings_wait(const struct cs_summary *summary)
+{
+    const struct cs_harms *harms = &summary->services.harms;
+    bool waits = false;
+    for (const struct cs_harm *it = harms->list; it < harms->list + harms->count; it++) {
+        const struct cs_served *time = it->time;
+        if (time->n_outages > 0 &&
+            time->outages[time->n_outages - 1].to >= summary->ending.help->t_us) {
+            if (it->object != CS_HARM_TO_RECORDINGS) {
+                return false;
+            }
+            waits = true;
+        }
+    }
+    return waits;
+}
+
 /* `is_told`: the story has said how the services return without help. */
 static void say_return(const struct cs_summary *summary, bool is_told, struct cs_text *out)
 {
@@ -434,10 +452,11 @@ static void say_return(const struct cs_summary *summary, bool is_told, struct cs
     }
     const cs_time rest = ending->last->to - ending->help->t_us;
     SAY(out, report,
-        ending->last->from > ending->helped->to ? CS_T_TALE_BACK_IN_THE_END
-        : waits                                 ? CS_T_TALE_BACK_AFTER_REPAIR
-        : rest > 0                              ? CS_T_TALE_BACK_LATER
-                                                : CS_T_TALE_BACK_WITH_IT,
+        ending->last->from > ending->helped->to     ? CS_T_TALE_BACK_IN_THE_END
+        : waits                                     ? CS_T_TALE_BACK_AFTER_REPAIR
+        : rest > 0 && only_recordings_wait(summary) ? CS_T_TALE_RECORDINGS_BACK
+        : rest > 0                                  ? CS_T_TALE_BACK_LATER
+                                                    : CS_T_TALE_BACK_WITH_IT,
         {"span", cs_doc_span(report, rest > 0 ? rest : 0)});
 }
 

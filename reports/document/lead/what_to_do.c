@@ -37,11 +37,12 @@ enum cs_fixed_text cs_doc_no_advice(const struct cs_summary *summary)
         return summary->risks.count > 0 ? CS_T_TO_DO_REMOVE_RISKS : CS_T_TO_DO_NOTHING;
     }
     const struct cs_targets *targets = summary->services.targets;
-    return cs_doc_chosen(summary) > 0 ? CS_T_TO_DO_AGREE
-           : targets->missed > 0      ? CS_T_TO_DO_COMBINE
+    return cs_doc_chosen(summary) > 0            ? CS_T_TO_DO_AGREE
+           : cs_targets_missed_here(targets) > 0 ? CS_T_TO_DO_COMBINE
+           : targets->missed > 0                 ? CS_T_TO_DO_SLOWER_RUNS
            : cs_targets_asked(targets, CS_VERDICT_PASS) > 0 &&
                    summary->ending.state != CS_FINAL_STILL_OUT
-               ? CS_T_TO_DO_NOTHING
+               ? (summary->risks.count > 0 ? CS_T_TO_DO_ONLY_RISKS : CS_T_TO_DO_NOTHING)
                : CS_T_TO_DO_NO_GAIN;
 }
 

@@ -51,7 +51,7 @@ static const char *servers_of(const struct cs_document *document, const struct c
 /* A long overview needs a second page anyway, and the diagram then stands there. */
 static bool has_early_diagram(const struct cs_suite_report *report)
 {
-    enum { MOST_ON_ONE_PAGE = 9 }; /* rows of results */
+    enum { MOST_ON_ONE_PAGE = 8 }; /* rows of results */
     return report->n_pages > MOST_ON_ONE_PAGE;
 }
 
@@ -102,6 +102,26 @@ static const struct cs_reported_test *to_repeat(const struct cs_suite_report *re
     return NULL;
 }
 
+/* What a reader would take for tested: a main scenario in a suite of them, and availability. */
+static void say_gaps(const struct cs_document *document, const struct cs_suite_report *report,
+                     bool has_xprotect, struct cs_text *out)
+{
+    static const enum cs_fixed_text texts[CS_MAIN_TESTS] = {
+        CS_T_SUITE_NO_RESTART, CS_T_SUITE_NO_DISK, CS_T_SUITE_NO_CRASHES, CS_T_SUITE_NO_CHANGE};
+    size_t mains = 0;
+    for (size_t kind = 0; kind < CS_MAIN_TESTS; kind++) {
+        mains += report->has_main[kind];
+    }
+    for (size_t kind = 0; mains > 1 && kind < CS_MAIN_TESTS; kind++) {
+        if (!report->has_main[kind] && (has_xprotect || kind != CS_MAIN_CHANGE)) {
+            cs_say_sentence(out, cs_doc_fixed(document, texts[kind]));
+        }
+    }
+    if (report->pages->tests[0]->has_availability_target) {
+        cs_say_sentence(out, cs_doc_fixed(document, CS_T_SUITE_NO_AVAILABILITY));
+    }
+}
+
 static void add_certainty(struct cs_document *document, const struct cs_suite_report *report)
 {
     const struct cs_reported_test *test = to_repeat(report);
@@ -113,6 +133,7 @@ static void add_certainty(struct cs_document *document, const struct cs_suite_re
         cs_say_sentence(&text, FILLED(document, CS_T_SUITE_SURE_ASSUMED,
                                       {"tests", cs_test_named(document, test)}));
     }
+    say_gaps(document, report, has_xprotect, &text);
     cs_doc_section(document, "certainty", CS_T_PAGE_HOW_SURE);
     cs_doc_text(document, CS_INK_PLAIN, cs_text_keep(document->arena, &text));
 }

@@ -163,8 +163,9 @@ static struct asked targets_of(struct cs_arena *arena, const struct cs_suite_rep
     return asked;
 }
 
+/* `last` names the tests that miss the target before it, and then those that miss this one. */
 static void say_target(const struct cs_document *document, const struct cs_suite_report *report,
-                       const struct cs_target *target, struct cs_text *out)
+                       const struct cs_target *target, const char **last, struct cs_text *out)
 {
     const char *failure = cs_failure_type_title(target->after);
     const bool is_of_time = target->kind == CS_TARGET_OUTAGE && target->limit > 1;
@@ -178,8 +179,13 @@ static void say_target(const struct cs_document *document, const struct cs_suite
                                 {"name", cs_family_name(document->arena, target->subject)},
                                 {"limit", cs_target_limit(report->pages->tests[0]->run, target)},
                                 {"failure", failure == NULL ? "" : failure}));
-    (void)say_of(document, choose(document, report, misses, target),
-                 is_of_time ? CS_T_SUITE_TAKES_LONGER : CS_T_SUITE_MISSED_IN, out);
+    const struct chosen missing = choose(document, report, misses, target);
+    (void)say_of(document, missing,
+                 !is_of_time                          ? CS_T_SUITE_MISSED_IN
+                 : cs_same_text(missing.named, *last) ? CS_T_SUITE_TAKES_LONGER_TOO
+                                                      : CS_T_SUITE_TAKES_LONGER,
+                 out);
+    *last = missing.named;
     (void)say_of(document, choose(document, report, misses_sometimes, target),
                  is_of_time ? CS_T_SUITE_CAN_TAKE_LONGER : CS_T_SUITE_MISSED_IN, out);
 }
@@ -210,12 +216,17 @@ static void say_targets(const struct cs_document *document, const struct cs_suit
                         struct asked asked, struct cs_text *out)
 {
     const size_t told = asked.missed == 0 ? asked.count : asked.missed;
+    const char *last = NULL;
     for (size_t i = 0; i < told && i < MOST_TARGETS; i++) {
-        say_target(document, report, asked.list[i], out);
+        say_target(document, report, asked.list[i], &last, out);
     }
     if (asked.missed > MOST_TARGETS) {
         cs_say_sentence(out, FILLED(document, CS_T_SUITE_MORE_TARGETS,
                                     {"count", cs_doc_number(document, told - MOST_TARGETS)}));
+    }
+    if (asked.count == 0) {
+        (void)say_of(document, choose(document, report, needs_help, NULL), CS_T_SUITE_NEEDS_HELP,
+                     out);
     }
     if (asked.missed == 0) {
         say_longest(document, report, out);

@@ -68,28 +68,26 @@ static cs_time longest_of(const struct cs_reported_test *test)
 
 /* ---- The main scenarios ---- */
 
-enum { RESTART, DISK, CRASHES, CHANGE, MAIN_TESTS };
-
-/* MAIN_TESTS: it is none of them. */
+/* CS_MAIN_TESTS: it is none of them. */
 static size_t main_kind_of(const struct cs_reported_test *test)
 {
     const struct cs_occasion *occasion = &test->summary->course.occasion;
     switch ((int)occasion->situation) {
     case CS_SITUATION_RESTART:
-        return RESTART;
+        return CS_MAIN_RESTART;
     case CS_SITUATION_CRASHES:
-        return CRASHES;
+        return CS_MAIN_CRASHES;
     case CS_SITUATION_CONFIGURATION:
-        return cs_is_wrong_procedure(occasion) ? MAIN_TESTS : CHANGE;
+        return cs_is_wrong_procedure(occasion) ? CS_MAIN_TESTS : CS_MAIN_CHANGE;
     case CS_SITUATION_FAILURE: {
         const struct cs_record *fault = occasion->deeds.list[0];
         const enum cs_verb_id verb = cs_verb_named(fault->what);
         return verb == CS_V_FAIL_DISK || verb == CS_V_FAIL_REPLICA_DISK || verb == CS_V_POWER_LOSS
-                   ? DISK
-                   : MAIN_TESTS;
+                   ? CS_MAIN_DISK
+                   : CS_MAIN_TESTS;
     }
     default:
-        return MAIN_TESTS;
+        return CS_MAIN_TESTS;
     }
 }
 
@@ -171,23 +169,23 @@ static void add_to(struct cs_arena *arena, struct cs_suite_page *page,
 /* Returns the page of the configuration change; NULL: there is none. */
 static struct cs_suite_page *add_main_pages(struct cs_arena *arena, struct cs_suite_report *report)
 {
-    struct cs_reported_test *best[MAIN_TESTS + 1] = {0};
+    struct cs_reported_test *best[CS_MAIN_TESTS + 1] = {0};
     for (struct cs_reported_test *it = report->tests; it < report->tests + report->count; it++) {
-        const size_t kind = it->run == NULL ? MAIN_TESTS : main_kind_of(it);
-        if (kind < MAIN_TESTS &&
+        const size_t kind = it->run == NULL ? CS_MAIN_TESTS : main_kind_of(it);
+        if (kind < CS_MAIN_TESTS &&
             (best[kind] == NULL || main_rank_of(it) > main_rank_of(best[kind]))) {
             best[kind] = it;
         }
     }
-    for (size_t kind = 0; kind < MAIN_TESTS; kind++) {
+    for (size_t kind = 0; kind < CS_MAIN_TESTS; kind++) {
         if (best[kind] != NULL) {
             struct cs_suite_page *page = &report->pages[report->n_pages++];
-            page->is_main = true;
+            page->is_main = report->has_main[kind] = true;
             add_to(arena, page, best[kind]);
             best[kind]->number = report->n_pages; /* it has its page */
         }
     }
-    return best[CHANGE] == NULL ? NULL : &report->pages[report->n_pages - 1];
+    return best[CS_MAIN_CHANGE] == NULL ? NULL : &report->pages[report->n_pages - 1];
 }
 
 static int by_gravity(const void *a, const void *b)

@@ -76,8 +76,11 @@ static const char *benefit_of(const struct table *table, const struct merged *me
     if (advice->kind == CS_ADVICE_CHANGE && advice->fixes < missed) {
         cs_say_sentence(&sentences, cs_doc_fixed(document, CS_T_SUITE_TARGET_STAYS));
     }
-    if (advice->kind == CS_ADVICE_CHANGE && cs_has_side_effects(advice)) {
-        cs_say_sentence(&sentences, cs_doc_fixed(document, CS_T_SUITE_HAS_DRAWBACK));
+    if (advice->kind == CS_ADVICE_CHANGE && cs_has_side_effects(advice) &&
+        advice->side_effects->count > 0) {
+        cs_say_sentence(&sentences,
+                        FILLED(document, CS_T_SUITE_HAS_DRAWBACK,
+                               {"count", cs_doc_number(document, advice->side_effects->count)}));
     }
     if (others != NULL) {
         cs_say_sentence(&sentences, FILLED(document, CS_T_SUITE_ALSO_HELPS, {"tests", others}));
@@ -107,8 +110,10 @@ static void add_procedure(const struct table *table, const struct cs_suite_page 
                          : FILLED(document, CS_T_SUITE_LOST_OFTEN,
                                   {"count", cs_doc_number(document, lost)},
                                   {"runs", cs_doc_number(document, wrong->run->spread->count)}));
-    cs_say_sentence(&text, FILLED(document, CS_T_SUITE_HAS_STEPS,
-                                  {"tests", cs_test_named(document, page->tests[0])}));
+    if (!table->report->cover->is_short) {
+        cs_say_sentence(&text, FILLED(document, CS_T_SUITE_HAS_STEPS,
+                                      {"tests", cs_test_named(document, page->tests[0])}));
+    }
     cs_doc_add(document, cs_text_keep(document->arena, &text), CS_INK_PLAIN, 0);
     cs_doc_add(document, cs_doc_fixed(document, CS_T_ADVICE_NO_PURCHASE), CS_INK_PLAIN, 0);
 }
@@ -134,8 +139,9 @@ void cs_suite_recommendations(struct cs_document *document, const struct cs_suit
     struct table table = {document, report,
                           CS_NEW_ARRAY(document->arena, struct merged, 2 * report->n_pages + 1), 0};
     merge_pages(&table, true);
-    const size_t most = table.count > MOST_OPTIONAL ? table.count : MOST_OPTIONAL;
+    size_t most = table.count > MOST_OPTIONAL ? table.count : MOST_OPTIONAL;
     merge_pages(&table, false);
+    most = report->cover->is_short ? table.count : most; /* no page has the others */
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_SUITE_ACTION), CS_ALIGN_START, 1},
         {cs_doc_fixed(document, CS_T_SUITE_BENEFIT), CS_ALIGN_START, 1},

@@ -13,11 +13,15 @@ struct cs_reported_test {
     /* Its run with its repetitions. NULL: it is a review of the design, or could not be run. */
     struct cs_report *run;
     bool is_review;
-    const char *design; /* the same text for tests of the same design */
+    bool has_availability_target; /* its design; no trace says so */
+    const char *design;           /* the same text for tests of the same design */
     /* Set by cs_suite_report_make, for a test that has a run. */
     const struct cs_summary *summary;
     size_t number; /* from 1, in the order of the pages */
 };
+
+/* The main scenarios, in the order of their pages. */
+enum cs_main_test { CS_MAIN_RESTART, CS_MAIN_DISK, CS_MAIN_CRASHES, CS_MAIN_CHANGE, CS_MAIN_TESTS };
 
 /* Tests that tell the same story. The first is the one that is told: it has the longest outage. */
 struct cs_suite_page {
@@ -32,6 +36,7 @@ struct cs_suite_report {
     size_t count;
     struct cs_suite_page *pages; /* the main scenarios first, then the worst */
     size_t n_pages;
+    bool has_main[CS_MAIN_TESTS];
     size_t n_runs; /* tests that have a number */
 };
 

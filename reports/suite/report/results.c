@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "reports/document/lead/lead.h"
+#include "reports/document/spread.h"
 #include "reports/suite/report/report.h"
 
 #define FILLED(document, text, ...)                                                                \
@@ -45,10 +46,14 @@ static enum cs_fixed_text text_of(const struct cs_summary *summary)
     case CS_COURSE_STANDBY:
         return CS_T_HAPPENS_STANDBY;
     case CS_COURSE_REPAIR:
+        if (cs_delay_like(course->delays, CS_B_NO_STANDBY) != NULL) {
+            return course->moves.count > 0 ? CS_T_HAPPENS_PARTLY : CS_T_HAPPENS_NO_STANDBY;
+        }
         return cs_delays_have(course->delays, CS_BLOCKS_EVERY_NODE) &&
                        !cs_delays_have(course->delays, CS_BLOCKS_OPERATOR)
                    ? CS_T_HAPPENS_SHARED
-                   : CS_T_HAPPENS_REPAIR;
+               : course->moves.count > 0 ? CS_T_HAPPENS_AFTER_REPAIR
+                                         : CS_T_HAPPENS_REPAIR;
     case CS_COURSE_LIMIT:
         return cs_delay_like(course->delays, CS_B_RETRY) != NULL && !course->outage->lasts
                    ? CS_T_HAPPENS_LIMIT_WAIT
@@ -118,6 +123,8 @@ static const char *what_happens(const struct cs_document *document,
                                {"span", cs_doc_span(summary->report, course->served->longest)}));
     } else if (cs_summary_has_harm(summary) && !cs_same_text(name, service)) {
         cs_say_sentence(&text, cs_effects_say(summary).worst);
+    } else if (cs_summary_has_harm(summary)) {
+        cs_say_sentence(&text, cs_effects_say(summary).further);
     }
     return cs_text_keep(document->arena, &text);
 }
@@ -139,6 +146,33 @@ static const struct cs_served *worst_of(struct cs_arena *arena, const struct cs_
     return worst;
 }
 
+/* What a reader needs beside the figure: that other runs miss a target which it meets, or that it
+ * is one of several outages. NULL: nothing. */
+static const char *note_on(const struct cs_document *document, const struct cs_reported_test *test,
+                           const struct cs_served *served)
+{
+    const struct cs_targets *targets = test->summary->services.targets;
+    const struct cs_spread *spread = test->run->spread;
+    const struct cs_spread_service *runs = spread == NULL
+                                               ? NULL
+                                               : cs_spread_find(spread, served->told->id);
+    for (size_t i = 0; runs != NULL && i < targets->missed; i++) {
+        if (cs_target_varies(&targets->list[i]) &&
+            cs_is_same_service_family(targets->list[i].subject, served->told->id)) {
+            const cs_time most =
+                cs_spread_longest(document->arena, spread, runs)[spread->count - 1].out;
+            if (most > served->longest) {
+                return FILLED(document, CS_T_SUITE_IN_OTHER_RUNS,
+                              {"span", cs_doc_span(test->run, most)});
+            }
+        }
+    }
+    return served->n_outages > 1 && !cs_doc_is_still_out(served)
+               ? FILLED(document, CS_T_SUITE_LONGEST_OF_ALL,
+                        {"count", cs_doc_number(document, served->n_outages)})
+               : NULL;
+}
+
 static void add_outage(struct cs_document *document, const struct cs_suite_page *page,
                        const char *service)
 {
@@ -146,7 +180,10 @@ static void add_outage(struct cs_document *document, const struct cs_suite_page 
     const struct cs_served *served = NULL;
     for (size_t i = 0; i < (page->is_main ? 1 : page->count); i++) {
         const struct cs_served *own = worst_of(document->arena, page->tests[i]->summary, service);
-        served = own != NULL && (served == NULL || own->longest > served->longest) ? own : served;
+        if (own != NULL && (served == NULL || own->longest > served->longest)) {
+            served = own;
+            test = page->tests[i];
+        }
     }
     if (served == NULL) {
         cs_doc_add(document, cs_doc_fixed(document, CS_T_FIRST_NONE), CS_INK_PLAIN, 0);
@@ -156,6 +193,7 @@ static void add_outage(struct cs_document *document, const struct cs_suite_page 
                cs_doc_is_still_out(served) ? cs_doc_fixed(document, CS_T_SUITE_NO_END)
                                            : cs_doc_span(test->run, served->longest),
                CS_INK_BOLD, 0);
+    cs_doc_set_more(document, note_on(document, test, served));
 }
 
 static void add_verdict(struct cs_document *document, const struct cs_reported_test *test)

@@ -22,20 +22,51 @@ Test(suite_report, says_what_fails_what_to_do_and_what_that_gains)
     expect_that(GUIDE "@ test t --short --report r.md >log; cat r.md",
                 .has = {"That takes longer in tests 2 and 3.",
                         "Recording is interrupted in test 11.",
-                        "All nodes need what fails, so a failover does not help.",
+                        "All nodes depend on the failed part",
                         "Raise the failover limit of the Management Server from 2 to 6",
                         "In test 3, the downtime falls from ",
-                        "Take the services offline before a configuration change",
-                        "The steps are on the page of test 4."},
-                .lacks = {"# Test 1", ".json"});
+                        "Take the services offline before a configuration change"},
+                .lacks = {"# Test 1", ".json", "page"});
 }
 
 Test(suite_report, without_targets_it_counts_where_help_is_needed)
 {
     expect_that(DESIGN("--template sql") "@ test t --quiet --report r.md; echo status $?; cat r.md",
                 .has = {"status 0", "tests, the services do not return without help.",
+                        "Somebody has to repair or start something in test 2.",
                         "No target was set for the length of an outage."},
                 .lacks = {"Missed", "Recording"});
+}
+
+Test(suite_report, gives_no_all_clear_for_what_was_not_tested)
+{
+    expect_that(DESIGN("--template failover-pair --recording-servers 2 --target Recording=1m "
+                       "--target 'Log in=99.9%'") "@ test t --short --report r.md >log; cat r.md",
+                .has = {"Loss of a recording server without a standby", "**Missed**",
+                        "A change with the Server Configurator was not tested.",
+                        "cannot judge the target for availability"},
+                .lacks = {"in all"});
+}
+
+#define ROOMS(limit)                                                                               \
+    DESIGN("--force --template xprotect --rooms 2 --recording-servers 4 --standby-pool 1 "         \
+           "--target 'Log in=" limit "'")
+
+Test(suite_report, tells_what_takes_over_when_a_room_fails)
+{
+    expect_that(ROOMS("10m") "@ test t --report r.md >log; cat r.md",
+                .has = {"Another node takes over, but not everything returns",
+                        "If Array A fails, no service is interrupted.**"},
+                .lacks = {"An action had no effect", "Nothing takes over"});
+    /* The tests expect something of every component, and the remedy adds one. */
+    expect_that("@ run t/loss-of-room-b.json --width 900", .has = {"Recommendation: Add a pool"});
+}
+
+Test(suite_report, a_target_that_few_runs_miss_has_their_outage_and_hides_no_harm)
+{
+    expect_that(ROOMS("2m40s") "@ test t --short --report r.md >log; grep 'Room A' r.md",
+                .has = {"Another node takes over. Recording on 2 of 4 servers",
+                        " in other runs) | **Missed in "});
 }
 
 Test(suite_report, the_procedure_comes_before_what_happens_without_it)
@@ -45,7 +76,7 @@ Test(suite_report, the_procedure_comes_before_what_happens_without_it)
                         "## The procedure that works\n\n1. **Take the XProtect services offline",
                         "3. **Bring the services online again, and check that you can log in.**"
                         "\n\n## Without this procedure\n",
-                        "We tried that in test 5, and the change was lost in "});
+                        "In test 5, the change was then lost in "});
 }
 
 Test(suite_report, a_test_that_fails_for_another_reason_is_no_good_news)

@@ -186,6 +186,7 @@ static void check_ending(const struct story *story)
                 "story: nothing happens after \"%s%s\"", waits[i], span);
     }
     const char *back = behind(story, "All services work again ");
+    back = back != NULL ? back : behind(story, "can be played back again ");
     const cJSON *summary = member(story->evidence->json, "summary");
     const int64_t help = number_in(member(summary, "endedBy"), "t_us");
     require(story->evidence, back == NULL || states_span(back, story->last_recovery - help),
