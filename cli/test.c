@@ -645,7 +645,7 @@ static const char *const examples[] = {
     "Correct failed cases: run them again whenever you save a file",
     "clustersim test scenarios/ --junit junit.xml",
     "Write a report for a build server",
-    "clustersim test tests/ --report failover.pdf",
+    "clustersim test scenarios/xprotect --report failover.pdf",
     "Write one document on all tests for a customer",
     "clustersim test scenarios/ --update",
     "Update the golden files after an intended change",

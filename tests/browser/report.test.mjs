@@ -549,7 +549,7 @@ for (const name of ['xp-owner-power-loss', 'xp-disk-lost', 'threshold-guide', 'n
 
 test('a time of more than an hour stands clear of what happened then', () =>
     opened('threshold-guide', {}, async page => {
-        const last = page.locator('.steps li').last();
+        const last = page.locator('#steps .steps li').last();
         assert.match(await last.locator('.when').textContent(), /^\d+:\d\d:\d\d$/);
         assert.ok(await last.locator('.when').evaluate(one => one.scrollWidth <= one.clientWidth));
     }));

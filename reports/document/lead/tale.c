@@ -489,9 +489,15 @@ const char *cs_tale_say(const struct cs_summary *summary, const struct cs_user_e
     struct cs_arena *arena = summary->report->story->arena;
     struct cs_text text = {0};
     say_deeds(summary, effects, &text);
-    say_reactions(summary, &text);
-    const bool is_told = say_course(summary, &text);
-    say_delays(summary, &text);
+    bool is_told = false;
+    if (summary->course.kind == CS_COURSE_UNNOTICED) { /* monitoring comes after the long wait */
+        say_delays(summary, &text);
+        say_reactions(summary, &text);
+    } else {
+        say_reactions(summary, &text);
+        is_told = say_course(summary, &text);
+        say_delays(summary, &text);
+    }
     say_recorders(summary, &text);
     const char *others = cs_other_workstations(summary);
     cs_say_sentence(&text,

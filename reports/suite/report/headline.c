@@ -243,7 +243,8 @@ static struct chosen with_verdict(const struct cs_document *document,
     return choose(document, report, has_verdict, &verdict);
 }
 
-/* A missed target comes first, then a failed test: neither may hide behind good news. */
+/* A missed target comes first, then a failed test: neither may hide behind good news. Nor
+ * does a target that applies to few tests speak for all. */
 static const char *verdict_of(const struct cs_document *document,
                               const struct cs_suite_report *report, struct asked asked)
 {
@@ -251,7 +252,7 @@ static const char *verdict_of(const struct cs_document *document,
     const size_t failed = with_verdict(document, report, CS_TEST_UNEXPECTED).count;
     const size_t helped = choose(document, report, needs_help, NULL).count;
     const size_t judged = report->n_runs - with_verdict(document, report, CS_TEST_NO_TARGET).count;
-    const bool by_targets = asked.missed > 0 || (failed == 0 && met > 0);
+    const bool by_targets = asked.missed > 0 || (failed == 0 && 2 * met > report->n_runs);
     const enum cs_fixed_text text = !by_targets     ? (failed > 0    ? CS_T_SUITE_FAILS
                                                        : helped == 0 ? CS_T_SUITE_RECOVERS_ALL
                                                                      : CS_T_SUITE_RECOVERS_SOME)

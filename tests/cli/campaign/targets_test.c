@@ -22,7 +22,7 @@ Test(years_targets, are_the_headline_of_a_campaign)
                "Log-in is too close to its target of 99.95 % to decide: ",
                " simulated years would decide.", "  Undecided\n");
     expect_has("@ campaign " GUIDE YEARS "--target 'Log in=99.9%'", 0,
-               ", but not with all plausible", "  Met, uncertain\n");
+               ", but not with all plausible", "  Probably met\n");
     /* the one that is missed, whatever the campaign is about */
     expect_has("@ campaign " GUIDE YEARS
                "--target 'Log in=99%' --target 'Mobile and web=99.99%' --width 200",
@@ -115,7 +115,7 @@ Test(years_targets, tell_designs_and_values_apart)
     "'Failures.StorageFailure.Every=exponential(1y),exponential(5y),exponential(25y)' --quiet "    \
     "--width 999 --target 'Log in="
     expect_has(SWEEP "99.95%'", 0,
-               "Met, uncertain: exponential(25y). Missed: exponential(1y) and exponential(5y)\n");
+               "Probably met: exponential(25y). Missed: exponential(1y) and exponential(5y)\n");
     expect_has(SWEEP "99.96%' --method plain", 0, "  Undecided: exponential(25y). Missed: ");
     expect_has(SWEEP "99%'", 0, "99 % (3 d 16 h)  Met, with every value\n");
     expect_has(SWEEP "99.999%'", 0, "99.999 % (5 min 15 s)  At best: Missed by ");

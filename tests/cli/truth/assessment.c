@@ -224,7 +224,8 @@ static void check_target(struct evidence *evidence, const cJSON *row, size_t sid
     int64_t value = number_in(member(standing, "value_us"), "value");
     bool lasts = cJSON_IsTrue(member(standing, "ongoing"));
     bool is_yearly = is(text_in(target, "kind"), "availability");
-    require(evidence, begins(text + 1, is(result, "") ? "ot tested" : result + 1),
+    const char *plain = begins(text, "Probably met") ? text + strlen("Probably ") : text;
+    require(evidence, begins(plain + 1, is(result, "") ? "ot tested" : result + 1),
             "target: %s, but it is %s", text, result);
     require(
         evidence,

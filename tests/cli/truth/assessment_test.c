@@ -89,7 +89,8 @@ static void doctor_verdict(void)
     expect_for_text(first(top("summary"), "targets"), "before", "Met: 1 h",
                     "target: Met: 1 h, but");
     expect_for_text(first(top("summary"), "targets"), "after", "Met: 1 s", "target: Met: 1 s is n");
-    expect_finding(top("targets")->child, "allowed_us", cJSON_CreateNumber(1), "target: Met");
+    expect_finding(top("targets")->child, "allowed_us", cJSON_CreateNumber(1),
+                   "target: Probably met");
     expect_for_text(top("summary"), "robustness", "", "robustness: another chance");
 }
 

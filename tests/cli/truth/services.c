@@ -118,6 +118,12 @@ static void check_row(struct evidence *evidence, const cJSON *row)
     if (service == NULL || member(row, "harm") != NULL) {
         return; /* data, or a part of a service */
     }
+    if (strstr(text_in(row, "name"), "with the procedure") != NULL) { /* another run has it */
+        const cJSON *advice = cJSON_GetArrayItem(member(evidence->json, "recommendations"), 0);
+        require(evidence, states_span(figure, number_in(advice, "after_us")),
+                "time: the procedure does not take %s", figure);
+        return;
+    }
     check_verdict(evidence, service, is(result, "Met"), begins(result, "Missed by"));
     bool is_of_target = member(row, "affected") == NULL && result[0] != '\0';
     if (is_of_target && target_of(evidence->facts, service) == NULL) {
