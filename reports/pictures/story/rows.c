@@ -59,8 +59,8 @@ static struct cs_story_row service_row(const struct cs_report *report, const cha
         .is_service = true,
         .note = served->n_outages == 0 ? story->language->texts[CS_T_STORY_UNAFFECTED] : NULL,
         .list = CS_NEW_ARRAY(story->arena, struct cs_stretch, served->n_outages + 1)};
-    for (const struct cs_outage *it = served->outages; it < served->outages + served->n_outages;
-         it++) {
+    for (size_t i = 0; i < served->n_outages; i++) {
+        const struct cs_outage *it = &served->outages[i];
         const char *span = cs_doc_span(report, it->to - it->from);
         row.list[row.count++] = (struct cs_stretch){
             CS_STRETCH_OUTAGE,
@@ -134,7 +134,8 @@ static const struct cs_lane *role_lane(const struct cs_summary *summary,
                              ? cs_story_container(story, course->restart->subject)
                              : NULL;
     const struct cs_lane *found = NULL;
-    for (const struct cs_lane *it = lanes->list; it < lanes->list + lanes->count; it++) {
+    for (size_t place = 0; place < lanes->count; place++) {
+        const struct cs_lane *it = &lanes->list[place];
         const struct cs_told *told = it->kind == CS_LANE_ROLE ? cs_story_entity(story, it->id)
                                                               : NULL;
         if (told != NULL && cs_same_text(it->id, wanted)) {
