@@ -5,6 +5,7 @@
 #include "cli/options.h"
 #include "cli/paths.h"
 #include "cli/warnings.h"
+#include "models/sql/data_places.h"
 #include "reports/language/screen.h"
 #include "scenarios/src/reader/design/targets.h"
 #include "sim/base/json_writer.h"
@@ -64,6 +65,23 @@ static void put_nodes(struct cs_text *out, const struct cs_design *design, cs_no
     cs_text_puts(out, "]");
 }
 
+/* The databases that are lost with a disk. System databases are rebuilt, not restored. */
+static void put_databases(struct cs_text *out, const struct cs_design *design,
+                          const struct cs_design_part *disk)
+{
+    cs_json_begin(out, "databases", "[");
+    for (const struct cs_fault *it = disk->faults; it < disk->faults + disk->n_faults; it++) {
+        for (int d = 0; it->action.verb == CS_V_FAIL_DISK && d < design->sql.n_databases; d++) {
+            const struct cs_database *database = &design->sql.databases[d];
+            if (!database->is_system && !database->is_tempdb &&
+                cs_database_destroyed(design, d, &it->action) == CS_COPIES_ALL) {
+                cs_json_text(out, NULL, database->name);
+            }
+        }
+    }
+    cs_text_puts(out, "]");
+}
+
 /* A menu with faults for each of more nodes than this would be too long. */
 enum { NODES_OFFERED = 4 };
 
@@ -79,6 +97,9 @@ static void put_part(struct cs_text *out, struct cs_arena *arena, const struct c
     cs_json_text(out, "parent", part->parent);
     cs_json_text(out, "on", part->on);
     put_nodes(out, design, part->nodes);
+    if (part->kind == CS_PT_DISK) {
+        put_databases(out, design, part);
+    }
     for (int planned = 0; planned < 2; planned++) {
         cs_json_begin(out, planned ? "operations" : "faults", "[");
         for (size_t i = 0; i < part->n_faults; i++) {

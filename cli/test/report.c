@@ -74,6 +74,7 @@ static bool add_test(const struct maker *maker, size_t place)
     }
     const struct cs_first_run *run = &maker->runs[place];
     struct cs_arena *arena = maker->arenas[place];
+    test->design_title = run->scenario->design->title;
     for (int i = 0; i < run->scenario->design->n_targets; i++) {
         test->has_availability_target |= run->scenario->design->targets[i].availability > 0;
     }

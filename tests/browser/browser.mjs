@@ -80,7 +80,7 @@ export const settled = page => page.evaluate(() => new Promise(done => {
     requestAnimationFrame(() => requestAnimationFrame(done));
 }));
 
-// What axe finds wrong with the page as it is now.
+// Fails if axe finds something wrong with the page as it is now, or if a text shows a placeholder.
 export async function look(page) {
     if (!(await page.evaluate(() => 'axe' in window))) {
         await page.evaluate(axe);
@@ -90,4 +90,6 @@ export async function look(page) {
         runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'],
     })).violations.map(one => `${one.id}: ${one.nodes.length} × ${one.nodes[0].html}`));
     assert.deepEqual(found, []);
+    const placeholder = /\{~?[A-Za-z]+[:}]|\bundefined\b|\bNaN\b|\[object /;
+    assert.doesNotMatch(await page.locator('body').innerText(), placeholder);
 }

@@ -135,6 +135,7 @@ Test(faults, are_listed_on_one_screen_and_as_json)
         {"@ faults " DESIGN " --json", "{\"do\":\"Configure-Server\",\"node\":\"Cluster1\"}"},
         {"@ faults " DESIGN " --json",
          "{\"title\":\"Pause monitoring\",\"repairTitle\":\"Resume monitoring\","},
+        {"@ faults " DESIGN " --json", "\"databases\":[\"Surveillance\",\"Surveillance_IDP\","},
         {"@ faults " SCENARIO " --json", "\"on\":\""},
         {"@ faults " SCENARIO " --json", "\"consequencesUntil_us\":"},
     };

@@ -93,3 +93,12 @@ test('a target for live video says what it counts, and no price shows a placehol
     const limits = { Availability: 99.95 };
     assert.deepEqual((await stateOf(page)).design.Targets, { 'Live and playback': limits, Recording: limits });
 }));
+
+test("a disk's menu offers the restore from backup", () => opening(async page => {
+    await fail(page, 'Data Databases', 'Disk failure with data loss');
+    await click(page, 'Repair and restore from backup after 30 min');
+    assert.equal(await timeline(page).getByRole('textbox').count(), 2);
+    assert.equal(await page.locator('.unrepaired').count(), 0);
+    assert.match(await headline(page).textContent(), /^Data is lost/);
+    assert.match(await page.getByRole('main').textContent(), /restored from (its|their) last backup/);
+}));

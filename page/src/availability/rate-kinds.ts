@@ -3,7 +3,7 @@ import { seconds } from '../failures/duration';
 import { type Design, isObject, type Json, objectOf, textOf } from '../state/scenario';
 import type { Inputs } from './screen';
 
-export const YEAR_S = 365 * 86400;
+export const YEAR_S = seconds('1y');
 
 export interface Kind {
     /** Its member of "Failures". */

@@ -1,5 +1,5 @@
 import { Unbroken } from '../parts/unbroken';
-import type { Result, Statement, Summary } from '../program/result';
+import { onClock, type Result, type Statement, type Summary } from '../program/result';
 
 function Statements({ title, texts }: { readonly title: string; readonly texts: string[] }) {
     return texts.length ? (
@@ -63,7 +63,7 @@ export function Story({ result: { summary }, setMoment }: Props) {
                             type="button"
                             aria-label={`Show the cluster at ${time}`}
                             onClick={() => {
-                                setMoment((t_us - summary.zero_us) / 1e6);
+                                setMoment(onClock(summary, t_us));
                                 document.querySelector('.diagram')?.scrollIntoView({
                                     block: 'nearest',
                                 });

@@ -17,11 +17,11 @@ interface Props {
     readonly repair: (steps: readonly Step[], time: number) => void;
 }
 
-export function Unrepaired({ event: { title, fault, time = 0 }, repair }: Props) {
+export function Unrepaired({ event: { title, kind, fault, time = 0 }, repair }: Props) {
     return (
         <p class="unrepaired">
             <span>
-                {fault?.repairTitle ? 'Not ended' : 'Not repaired'} in this run: {title}.
+                {kind === 'work' ? 'Not ended' : 'Not repaired'} in this run: {title}.
             </span>
             <button
                 type="button"

@@ -1,4 +1,5 @@
 /** The time axis of a result, and the moment on it that the diagram shows. */
+import { onClock } from '../program/result';
 import type { Event } from './events';
 import { axisOf, stopsOf } from './timeline/axis';
 import { usePlayback } from './timeline/use-playback';
@@ -11,7 +12,7 @@ export function useTime(shown: Shown | undefined, events: readonly Event[]) {
     const result = shown?.result;
     const axis = result ? axisOf(result, events) : { start: 0, end: 0, ticks: [] };
     const zero_us = result?.summary.zero_us ?? 0;
-    const named = result ? (result.summary.moment_us - zero_us) / 1e6 : 0;
+    const named = result ? onClock(result.summary, result.summary.moment_us) : 0;
     const [chosen, choose] = useMoment(shown?.scenario, named);
     const stops = result ? stopsOf(result, events, axis) : [];
     const [isPlaying, setIsPlaying] = usePlayback(stops, chosen, choose);

@@ -1,5 +1,6 @@
 /** The parts of a cluster and how each can fail, from `clustersim faults DESIGN --json`. */
 import type { JsonObject } from '../state/scenario';
+import { dataLossOf } from './data-loss';
 import type { ComponentType } from './vocabulary';
 
 export interface Step {
@@ -14,7 +15,7 @@ export interface Fault {
     readonly steps: readonly Step[];
     /** Undefined if none is needed or possible. */
     readonly repair: readonly Step[] | undefined;
-    /** What the end of planned work is called: "Resume". */
+    /** What its end is called, if not "Repair": "Resume". */
     readonly repairTitle?: string | undefined;
     /** Several components have it, as a power failure of the site. */
     readonly isShared?: boolean;
@@ -31,6 +32,8 @@ export interface Component {
     readonly on: string | null;
     /** Who is connected to a network or disk, or can own a role. */
     readonly nodes: readonly string[];
+    /** Of a disk: the names of the databases that are lost with it. */
+    readonly databases?: readonly string[];
     readonly faults: readonly Fault[];
     /** Planned work. */
     readonly operations: readonly Fault[];
@@ -101,6 +104,9 @@ export function clusterOf(json: string): Cluster {
         faults: one.faults.map(faultOf),
         operations: one.operations.map(faultOf),
     }));
+    for (const disk of components) {
+        disk.faults.splice(1, 0, ...dataLossOf(disk, components));
+    }
     const keyOf = (step: Step | undefined) => JSON.stringify(step?.action);
     const owners = new Map(
         components.flatMap((one) =>

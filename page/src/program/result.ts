@@ -154,3 +154,8 @@ export interface Result {
     /** Only with repeated runs. */
     readonly recommendations?: readonly Recommendation[];
 }
+
+/** Seconds on the clock of the result. */
+export function onClock({ zero_us }: Summary, time_us: number): number {
+    return (time_us - zero_us) / 1e6;
+}

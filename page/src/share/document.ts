@@ -23,8 +23,6 @@ export interface Offer {
     readonly subject: string;
     /** What follows it in that name, if not the label. */
     readonly suffix?: string;
-    /** For the document, if the cover has no title. */
-    readonly title?: string;
     readonly hasConclusion: boolean;
     /** Stands for its result. */
     readonly key: string;
@@ -105,7 +103,6 @@ export async function make(program: Program, offer: Offer, draft: Draft, format:
     const { args, files } = await cover.command({
         sections: '',
         without: sections.filter((one) => !isWanted(one)).join(),
-        ...(offer.title && !cover.texts.title?.trim() && { title: offer.title }),
         ...(!offer.hasConclusion && { conclusion: '' }),
         ...(format !== 'docx' && { wordTemplate: '' }),
     });

@@ -83,7 +83,7 @@ function Saving({ program, suite }: { readonly program: Program; readonly suite:
     const [isSaving, setIsSaving] = useState(false);
     const subject = nameOf(suite.design);
     const offer = {
-        ...{ label: REPORT, title: `${REPORT}: ${subject}`, subject, hasConclusion: true },
+        ...{ label: REPORT, subject, hasConclusion: true },
         ...resultOf(program, commandOf(suite)),
     };
     const saveFiles = () => {

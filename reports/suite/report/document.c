@@ -60,15 +60,22 @@ static void add_diagram(struct cs_document *document)
     cs_doc_picture(document, CS_PICTURE_DESIGN, cs_doc_fixed(document, CS_T_SUITE_DESIGN_SHOWS));
 }
 
+/* The number of tests whose design is not that of the first page. */
+static size_t count_other_designs(const struct cs_suite_report *report)
+{
+    size_t others = 0;
+    for (const struct cs_reported_test *it = report->tests; it < report->tests + report->count;
+         it++) {
+        others += it->run != NULL && strcmp(it->design, report->pages->tests[0]->design) != 0;
+    }
+    return others;
+}
+
 static void add_system(struct cs_document *document, const struct cs_suite_report *report)
 {
     const struct cs_reported_test *first = report->pages->tests[0];
     const size_t recorders = cs_count_components(first->run->story, "Recording Server");
-    size_t others = 0;
-    for (const struct cs_reported_test *it = report->tests; it < report->tests + report->count;
-         it++) {
-        others += it->run != NULL && strcmp(it->design, first->design) != 0;
-    }
+    const size_t others = count_other_designs(report);
     struct cs_text text = {0};
     cs_say_sentence(&text, servers_of(document, first->run->story));
     if (recorders > 0) {
@@ -284,13 +291,23 @@ static void add_design(struct cs_document *document, const struct cs_suite_repor
 
 /* ---- The whole ---- */
 
+/* It names the design, if all tests are about the same one. */
+static const char *title_of(const struct cs_document *document,
+                            const struct cs_suite_report *report)
+{
+    const struct cs_reported_test *first = report->n_pages > 0 ? report->pages->tests[0] : NULL;
+    return first == NULL || first->design_title == NULL || count_other_designs(report) > 0
+               ? cs_doc_fixed(document, CS_T_SUITE_TITLE)
+               : FILLED(document, CS_T_SUITE_TITLE_OF, {"name", first->design_title});
+}
+
 static struct cs_document *tell(const struct cs_result *result, struct cs_arena *arena)
 {
     const struct cs_suite_report *report = result->of;
     struct cs_document *document = CS_NEW(arena, struct cs_document);
     *document = (struct cs_document){.arena = arena, .cover = report->cover};
     document->title = report->cover->title != NULL ? report->cover->title
-                                                   : cs_doc_fixed(document, CS_T_SUITE_TITLE);
+                                                   : title_of(document, report);
     for (size_t i = 0; i < report->n_pages; i++) { /* they have their advice now */
         struct cs_reported_test *test = report->pages[i].tests[0];
         test->summary = cs_summary_make(test->run);

@@ -15,6 +15,7 @@ struct cs_reported_test {
     bool is_review;
     bool has_availability_target; /* its design; no trace says so */
     const char *design;           /* the same text for tests of the same design */
+    const char *design_title;     /* NULL: its design has none */
     /* Set by cs_suite_report_make, for a test that has a run. */
     const struct cs_summary *summary;
     size_t number; /* from 1, in the order of the pages */

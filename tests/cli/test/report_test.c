@@ -11,7 +11,7 @@ Test(suite_report, is_written_when_tests_fail_and_keeps_their_status)
 {
     expect_that(GUIDE "@ test t --quiet --report r.md; echo status $?; grep '^# [A-Z]' r.md",
                 .has = {"status 1",
-                        "# Failover test report\n# Summary\n# Test 1: Node restart\n"
+                        "\n# Summary\n# Test 1: Node restart\n"
                         "# Test 2: Disk loss\n# Test 3: Repeated crashes\n"
                         "# Tests 4 and 5: Configuration change\n",
                         ": Faults without an outage\n# Design and assumptions\n"});
@@ -125,4 +125,11 @@ Test(suite_report, refuses_what_is_no_document_before_any_test_runs)
     expect_that(GUIDE "@ test t --report r.csv", .status = 2, .says = {"r.csv", ".pdf"});
     expect_that("@ test t --report r.md --list", .status = 2, .says = {"remove --report"});
     expect_that("@ test t --report r.md --watch", .status = 2, .says = {"--watch and --report"});
+}
+
+Test(suite_report, names_the_design)
+{
+    expect_that(GUIDE "sed -i 's/\"Title\": \"[^\"]*/\"Title\": \"Campus/' d.json; "
+                      "@ test t/node-restart.json --report r.md >log; head -n 1 r.md",
+                .has = {"# Failover test report: Campus\n"});
 }

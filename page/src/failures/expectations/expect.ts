@@ -1,6 +1,6 @@
 /** Makes and changes the members of a scenario's `expect`. */
 import type { Cluster, Component } from '../../program/cluster';
-import type { Result } from '../../program/result';
+import { onClock, type Result } from '../../program/result';
 import { isEqual, type JsonObject, objectOf, type Scenario, textOf } from '../../state/scenario';
 import { roleNamedAfter } from '../choices';
 import { clock, duration, inWords, seconds } from '../duration';
@@ -89,17 +89,16 @@ export function ofState(component: Component, moment: Moment): Proposal | undefi
         const expectation = { ...subject, is: 'working', always: true };
         return { words: `${part.name} always works`, expectation };
     }
-    const onClock = (t_us: number) => (t_us - result.summary.zero_us) / 1e6;
     const last = changes.filter(({ t_us }) => t_us <= time_us).at(-1);
     const works = !last || last.tone === 'good' || last.tone === 'moved';
-    const reached = last && works ? onClock(last.t_us) : -Infinity;
+    const reached = last && works ? onClock(result.summary, last.t_us) : -Infinity;
     const [cause] = events.filter(({ at }) => at < reached).sort((one, other) => other.at - one.at);
     const after = textOf(cause?.actions[0]?.id);
     if (!cause || !after) {
         const at = duration(time_us / 1e6);
         const state = works ? 'works' : 'does not work';
         return {
-            words: `${part.name} ${state} at ${clock(onClock(time_us))}`,
+            words: `${part.name} ${state} at ${clock(onClock(result.summary, time_us))}`,
             expectation: { ...subject, is: works ? 'working' : 'not working', at },
         };
     }

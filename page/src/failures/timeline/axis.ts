@@ -1,5 +1,5 @@
 /** The time axis: seconds on the clock of the result. */
-import type { Result } from '../../program/result';
+import { onClock, type Result } from '../../program/result';
 import type { Event } from '../events';
 
 export interface Axis {
@@ -16,7 +16,7 @@ export function axisOf(result: Result, events: readonly Event[]): Axis {
     const outages = result.harms
         .filter(({ kind }) => kind !== 'unprotected')
         .flatMap(({ intervals }) => intervals);
-    const after = (time_us: number) => (time_us - result.summary.zero_us) / 1e6;
+    const after = (time_us: number) => onClock(result.summary, time_us);
     const ends = outages.filter(({ lasts }) => !lasts).map(({ to_us }) => after(to_us));
     const starts = outages.filter(({ lasts }) => lasts).map(({ from_us }) => after(from_us));
     const moment = after(result.summary.moment_us);
@@ -38,7 +38,7 @@ export function axisOf(result: Result, events: readonly Event[]): Axis {
 
 /** The seconds on the clock at which something happens, from the first event to the axis' end. */
 export function stopsOf({ summary }: Result, events: readonly Event[], axis: Axis): number[] {
-    const told = summary.events.map(({ t_us }) => (t_us - summary.zero_us) / 1e6);
+    const told = summary.events.map(({ t_us }) => onClock(summary, t_us));
     const times = [0, ...told, ...events.map(({ at }) => at)].filter((time) => time < axis.end);
     return [...new Set([...times, axis.end])].sort((one, other) => one - other);
 }

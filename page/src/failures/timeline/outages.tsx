@@ -1,4 +1,4 @@
-import type { Result, Row } from '../../program/result';
+import { onClock, type Result, type Row } from '../../program/result';
 import { type Axis, place } from './axis';
 
 interface Props {
@@ -19,7 +19,7 @@ export function Outages({ result, row, axis, until }: Props) {
         return null;
     }
     const outages = harm.intervals;
-    const after = (time_us: number) => (time_us - result.summary.zero_us) / 1e6;
+    const after = (time_us: number) => onClock(result.summary, time_us);
     const last = outages.at(-1);
     return (
         <div class="lane">

@@ -1,4 +1,4 @@
-import type { Phase, Result } from '../../program/result';
+import { onClock, type Phase, type Result } from '../../program/result';
 import { clock } from '../duration';
 import { type Axis, place } from './axis';
 
@@ -69,8 +69,8 @@ export function Phases({ result, axis }: { readonly result: Result; readonly axi
             </span>
             <ol class="plot">
                 {boxes.map(({ from_us, to_us, name, texts }) => {
-                    const from = (from_us - result.summary.zero_us) / 1e6;
-                    const to = (to_us - result.summary.zero_us) / 1e6;
+                    const from = onClock(result.summary, from_us);
+                    const to = onClock(result.summary, to_us);
                     const left = place(axis, from);
                     return (
                         <li

@@ -1,6 +1,6 @@
 /** The slim timeline that stays at the bottom of the window while the diagram is in view. */
 import { Icon } from '../../parts/icon';
-import type { Result } from '../../program/result';
+import { onClock, type Result } from '../../program/result';
 import { clock } from '../duration';
 import type { Event } from '../events';
 import { type Axis, place } from './axis';
@@ -23,14 +23,14 @@ interface Props {
 function captionOf({ summary }: Result, moment: number): string {
     const time_us = summary.zero_us + Math.round(moment * 1e6);
     const last = summary.events.filter(({ t_us }) => t_us <= time_us).at(-1);
-    return `At ${clock(moment)}${last ? `. Last event (${last.time}): ${last.text}` : ''}`;
+    return `At ${clock(moment)}${last ? `. Last key event (${last.time}): ${last.text}` : ''}`;
 }
 
 export function Player(props: Props) {
     const { result, events, axis, moment, isChosen, setMoment, isPlaying, setIsPlaying } = props;
     const { summary, services } = result;
     const outages = services.find(({ id }) => id === summary.service)?.outages ?? [];
-    const at = (time_us: number) => place(axis, (time_us - summary.zero_us) / 1e6);
+    const at = (time_us: number) => place(axis, onClock(summary, time_us));
     return (
         <section class="player" aria-label="Playback">
             <button
