@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "outcome/index.h"
 #include "outcome/lookup.h"
 #include "reports/language/language.h"
 #include "reports/language/outcome/pair.h"
@@ -21,7 +22,7 @@ static const char *options_of(const struct cs_story *story, const struct cs_reco
 
 /* What stands in the holes of sentences for actions. */
 struct details {
-    struct cs_hole holes[18];
+    struct cs_hole holes[19];
     char texts[4][128];
 };
 
@@ -70,6 +71,7 @@ static void find_details(struct details *details, const char *what, const char *
                   {"allowDataLoss", is_forced ? "" : NULL},
                   {"powerLoss", is_unpowered ? "" : NULL},
                   {"modes", options},
+                  {"intact", NULL},
                   {"once", NULL},
                   {"volume", NULL},
                   {"pool", NULL},
@@ -106,6 +108,17 @@ static bool is_web_application(const struct cs_story *story, const char *id)
            cs_is_component(story, id, "API Gateway") || cs_is_component(story, id, "Report Server");
 }
 
+static bool follows_damage(const struct cs_story *story, const struct cs_record *record)
+{
+    const struct cs_records faults = cs_records_of(story, CS_KIND_FAULT);
+    for (size_t i = 0; i < faults.count && faults.list[i]->seq < record->seq; i++) {
+        if (cs_is_verb(faults.list[i]->what, CS_V_DAMAGE_DATABASE)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The sentence for an action, fault or repair; NULL when there is none. */
 static const char *find_deed(const struct cs_story *story, const struct cs_record *record,
                              struct details *details)
@@ -122,7 +135,10 @@ static const char *find_deed(const struct cs_story *story, const struct cs_recor
         cs_story_who(story, what, &who);
         details->holes[0].text = cs_text_keep(story->arena, &who);
     }
-    enum { ONCE = CS_LEN(details->holes) - 4, VOLUME, POOL, OTHER };
+    enum { INTACT = CS_LEN(details->holes) - 5, ONCE, VOLUME, POOL, OTHER };
+    const bool is_intact = cs_is_verb(record->what, CS_V_REPAIR_DISK) &&
+                           !follows_damage(story, record);
+    details->holes[INTACT].text = is_intact ? "" : NULL;
     const bool is_temporary = record->to != NULL &&
                               (record->kind == CS_KIND_REPAIR ||
                                strstr(record->to, cs_members[CS_M_UNTIL_RESTART].name) != NULL);

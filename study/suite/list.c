@@ -232,6 +232,10 @@ static void add_survived(struct listing *listing, const struct cs_tested *tested
         add(listing, CS_TEST_SURVIVED, CS_NONE, stem, it->subject == NULL ? "" : it->subject);
         listing->tests.list[listing->tests.count - 1].failure = it;
     }
+    for (int i = 0; i < tested->n_fatal; i++) {
+        add(listing, CS_TEST_CATALOGUE, CS_NONE, "loss-of", tested->fatal[i]->subject);
+        listing->tests.list[listing->tests.count - 1].failure = tested->fatal[i];
+    }
 }
 
 struct cs_design_tests cs_design_tests(struct cs_arena *arena, const struct cs_tested *tested)
@@ -239,7 +243,7 @@ struct cs_design_tests cs_design_tests(struct cs_arena *arena, const struct cs_t
     enum { FIXED = 17 }; /* more than the tests that don't depend on a list of the design */
     const struct cs_design *design = tested->design;
     const int room = FIXED + design->n_nodes + design->n_networks + design->n_resources +
-                     tested->n_survived;
+                     tested->n_survived + tested->n_fatal;
     struct listing listing = {arena, {CS_NEW_ARRAY(arena, struct cs_design_test, (size_t)room), 0}};
     if (tested->server != CS_NONE) {
         add_main_tests(&listing, tested);

@@ -175,17 +175,37 @@ static bool returns_by_itself(struct cs_arena *arena, const struct cs_tested *te
     return does;
 }
 
+/* Whether the fault takes a room or site with some of the nodes, but not all. */
+static bool takes_some_nodes(const struct cs_design *design, const struct cs_action_spec *fault)
+{
+    if (fault->verb != CS_V_FAIL_DOMAIN) {
+        return false;
+    }
+    const enum cs_domain_type type = design->infrastructure.domains[fault->domain].type;
+    int inside = 0;
+    for (int n = 0; n < design->n_nodes; n++) {
+        inside += cs_domain_within(design, cs_machine_domain(design, n), fault->domain);
+    }
+    return (type == CS_DOMAIN_ROOM || type == CS_DOMAIN_SITE) && inside > 0 &&
+           inside < design->n_nodes;
+}
+
 static void find_survived(struct cs_arena *arena, struct cs_tested *tested,
                           const struct cs_catalogue *catalogue, struct cs_simulator *simulator)
 {
     const bool has_service = tested->service != NULL && tested->server != CS_NONE;
     tested->survived = CS_NEW_ARRAY(arena, const struct cs_failure *, catalogue->count + 1);
+    tested->fatal = CS_NEW_ARRAY(arena, const struct cs_failure *, catalogue->count + 1);
     for (size_t i = 0; has_service && i < catalogue->count; i++) {
         const struct cs_failure *it = &catalogue->list[i];
-        if (it->type != NULL && is_provided_for(tested, it->fault.steps) &&
-            returns_by_itself(arena, tested, simulator, &it->fault)) {
+        if (it->type == NULL || !is_provided_for(tested, it->fault.steps)) {
+            continue;
+        }
+        if (returns_by_itself(arena, tested, simulator, &it->fault)) {
             tested->survived[tested->n_survived++] = it;
             tested->n_places += it->fault.steps->verb == CS_V_FAIL_DOMAIN;
+        } else if (takes_some_nodes(tested->design, it->fault.steps)) {
+            tested->fatal[tested->n_fatal++] = it;
         }
     }
 }

@@ -55,6 +55,9 @@ struct cs_tested {
      */
     const struct cs_failure **survived;
     int n_survived, n_places; /* all of them; those of places */
+    /* Failures of a room or site that the nodes elsewhere are meant to survive, but don't. */
+    const struct cs_failure **fatal;
+    int n_fatal;
 };
 
 /* The result is the arena's, and refers to the design. */

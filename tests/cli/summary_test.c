@@ -166,7 +166,7 @@ Test(summary, says_once_what_ended_or_prolonged_an_outage)
     expect_has(OWN("--template sql") "--fault 'CorruptVolume Log'", 0,
                "Log Disk is not available while chkdsk checks its file system.");
     expect_has(GUIDE "--fault 'DamageDatabase Surveillance'", 0,
-               "test ends. Only a restore repairs the damage to database Surveillance");
+               "test ends. Database Surveillance is damaged. Only a restore repairs the damage");
 }
 
 Test(summary, a_lost_workstation_is_not_taken_for_a_server)

@@ -100,5 +100,5 @@ test("a disk's menu offers the restore from backup", () => opening(async page =>
     assert.equal(await timeline(page).getByRole('textbox').count(), 2);
     assert.equal(await page.locator('.unrepaired').count(), 0);
     assert.match(await headline(page).textContent(), /^Data is lost/);
-    assert.match(await page.getByRole('main').textContent(), /restored from (its|their) last backup/);
+    assert.match(await page.getByRole('main').textContent(), /Data is available again\..*restored from its last backup/);
 }));

@@ -52,11 +52,15 @@ function useSuite(program: Program, design: Design): Answer {
     return answer?.design === design ? answer : { design };
 }
 
-function headlineOf({ cases }: Suite): string {
-    const passed = cases.filter(({ outcome }) => outcome === 'passed').length;
-    return passed === cases.length
-        ? `Your design passes all ${cases.length} tests.`
-        : `${cases.length - passed} of ${cases.length} tests did not pass.`;
+/** As in the report, the design review is not counted among the tests. */
+function headlineOf(suite: Suite): string {
+    const isTest = (one: TestCase) => contentOf(suite, one).scenario !== undefined;
+    const others = suite.cases.filter(({ outcome }) => outcome !== 'passed');
+    const [all, failed] = [suite.cases.filter(isTest).length, others.filter(isTest).length];
+    const verdict = failed
+        ? `${failed} of ${all} tests did not pass.`
+        : `Your design passes all ${all} tests.`;
+    return others.length > failed ? `${verdict} The design review found a problem.` : verdict;
 }
 
 export function Tests(view: View) {

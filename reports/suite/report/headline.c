@@ -274,14 +274,17 @@ static void say_others(const struct cs_document *document, const struct cs_suite
                        struct cs_text *out)
 {
     size_t missing = 0;
-    bool has_flaw = false;
+    size_t flaws = 0;
     for (const struct cs_reported_test *it = report->tests; it < report->tests + report->count;
          it++) {
         const bool is_reviewed = it->is_review && it->result->outcome <= CS_OUTCOME_FAILED;
         missing += it->run == NULL && !is_reviewed;
-        has_flaw = has_flaw || (is_reviewed && it->result->outcome == CS_OUTCOME_FAILED);
+        flaws += is_reviewed && it->result->outcome == CS_OUTCOME_FAILED ? it->result->n_problems
+                                                                         : 0;
     }
-    cs_say_sentence(out, has_flaw ? cs_doc_fixed(document, CS_T_SUITE_REVIEW_FAILS) : NULL);
+    cs_say_sentence(out, flaws == 0 ? NULL
+                                    : FILLED(document, CS_T_SUITE_REVIEW_FAILS,
+                                             {"count", cs_doc_number(document, flaws)}));
     cs_say_sentence(out, missing == 0 ? NULL
                                       : FILLED(document, CS_T_SUITE_NOT_RUN,
                                                {"count", cs_doc_number(document, missing)}));

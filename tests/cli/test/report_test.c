@@ -133,3 +133,11 @@ Test(suite_report, names_the_design)
                       "@ test t/node-restart.json --report r.md >log; head -n 1 r.md",
                 .has = {"# Failover test report: Campus\n"});
 }
+
+Test(suite_report, shows_the_room_that_the_cluster_does_not_survive)
+{
+    expect_that(
+        DESIGN("--template sql --rooms 2 --no-mirror") "@ test t/loss-of-room-?.json "
+                                                       "--short --report r.md >log; cat r.md",
+        .has = {"Room A", "Room B", "do not return without help"});
+}

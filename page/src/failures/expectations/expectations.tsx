@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { TextField, TimeField } from '../../parts/field';
 import { replicationOf } from '../../state/replication';
 import type { JsonObject, Scenario } from '../../state/scenario';
-import { fromUnits, inWords } from '../duration';
+import { fromClock, fromUnits, inWords } from '../duration';
 import { MARKS } from '../services';
 import { limitOf, withExpectations, withLimit } from './expect';
 import './expectations.css';
@@ -120,7 +120,7 @@ function Row({ outcome, isCurrent, replace }: RowProps) {
                     hint="Enter a time with its unit, such as 90 s or 2 min."
                     value={inWords(limit)}
                     readOnly={!isCurrent}
-                    read={fromUnits}
+                    read={(time) => (time.includes(':') ? fromClock(time) : fromUnits(time))}
                     onChange={(time) => {
                         replace(withLimit(expectation, time));
                     }}

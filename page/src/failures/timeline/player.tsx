@@ -43,11 +43,14 @@ export function Player(props: Props) {
             </button>
             <p>{isChosen ? captionOf(result, moment) : summary.moment}</p>
             <div class="track">
-                {outages.map(({ from_us, to_us }) => (
+                {outages.map(({ from_us, to_us, lasts }) => (
                     <i
                         key={from_us}
                         class="outage"
-                        style={{ left: at(from_us), right: `calc(100% - ${at(to_us)})` }}
+                        style={{
+                            left: at(from_us),
+                            right: lasts ? 0 : `calc(100% - ${at(to_us)})`,
+                        }}
                     />
                 ))}
                 {events.map(({ index, kind, at: time }) => (
