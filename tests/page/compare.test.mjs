@@ -31,6 +31,13 @@ const unlistedOf = ({ components, failures }) => failures
         fault: { title: component === null ? title : kind, action: steps[0].action, steps },
     }));
 
+// The page makes this failure of a disk's own and those of its databases.
+const dataLossesOf = ({ components }) => components.filter(({ databases }) => databases?.length).map(disk => {
+    const damages = disk.databases.map(database => ({ do: 'DamageDatabase', database }));
+    const steps = [disk.faults[0].action, ...damages].map(action => ({ action }));
+    return { component: disk, fault: { title: 'Disk failure with data loss', action: steps[0].action, steps } };
+});
+
 const labelOf = ({ type, name, detail }) => (type === 'mirror-witness' ? detail : name);
 
 // The failure that an item of a menu names: one of the menu's component, of the role that has the same
@@ -116,7 +123,7 @@ describe('each failure has the result of the command line', () => {
                 const { components } = catalogue;
                 const listed = components.flatMap(component =>
                     [...component.faults, ...component.operations].map(fault => ({ component, fault })))
-                    .concat(unlistedOf(catalogue));
+                    .concat(unlistedOf(catalogue), dataLossesOf(catalogue));
                 const failures = listed.filter(({ component, fault }) => !component?.operations.includes(fault));
                 const offers = (await offersOf(page))
                     .map(offer => ({ ...offer, failure: failureOf(offer, components, listed) }));
