@@ -20,7 +20,7 @@ set(CS_MUTANTS "" CACHE PATH "Models that tests/mutation/mutants.pl made, in pla
 # A layer is a folder with all below it. A single header may be named where a whole layer is too much.
 set(REPORTS reports/language reports/story reports/document reports/pictures reports/formats/pdf
             reports/formats reports/campaigns reports/review reports/suite reports/weak_points
-            reports/acceptance reports/assessment reports/incident)
+            reports/acceptance reports/assessment reports/incident reports/drill)
 set(LAYERS sim/base sim/zip vocabulary sim/trace sim/kernel models scenarios campaign oracle outcome
            import ${REPORTS} study cli/mpi cli)
 set(SEES_sim/base    "")
@@ -47,7 +47,7 @@ set(SEES_reports/formats  ${SEES_reports/pictures} reports/pictures reports/form
                           sim/zip)
 # The plain data of an incident on a real cluster.
 set(INCIDENT import/evidence.h import/incident.h import/durations.h import/course.h import/milestones.def)
-# What has reports: years, design reviews, test suites, weak points, test plans and incidents.
+# What has reports: years, design reviews, test suites, weak points, test plans, incidents and drills.
 # None sees another.
 set(SEES_reports/campaigns ${SEES_reports/formats} reports/formats campaign/sizing.h campaign/verdicts.h
                            campaign/cases.h campaign/choice.h
@@ -59,6 +59,8 @@ set(SEES_reports/weak_points ${SEES_reports/formats} reports/formats study/weak_
 set(SEES_reports/acceptance ${SEES_reports/formats} reports/formats study/acceptance/result.h)
 set(SEES_reports/incident ${SEES_reports/formats} reports/formats import/messages.h
                           import/design/result.h ${INCIDENT} study/replay/result.h)
+set(SEES_reports/drill    ${SEES_reports/formats} reports/formats study/drill/result.h
+                          oracle/polled/verdict.h)
 # An assessment is made of their parts.
 set(SEES_reports/assessment ${SEES_reports/formats} reports/formats reports/campaigns reports/review
                             reports/weak_points reports/acceptance campaign/sizing.h campaign/verdicts.h

@@ -36,7 +36,7 @@ static const struct {
 void cs_help_program(struct cs_text *out)
 {
     bool minor = false;
-    cs_text_printf(out, "%s\nStart here:\n  %s\n\nCommands:\n", purpose, first_command);
+    cs_text_printf(out, "%s\nStart here:  %s\n\nCommands:\n", purpose, first_command);
     for (size_t i = 0; i < cs_command_count; i++) {
         if (!cs_commands[i]->is_minor) {
             cs_text_printf(out, "  %-11s %s\n", cs_commands[i]->name, cs_commands[i]->summary);

@@ -5,6 +5,7 @@
 #include "cli/paths.h"
 #include "cli/patterns.h"
 #include "cli/system/os.h"
+#include "import/drill/record.h"
 #include "import/import.h"
 #include "import/recorders/recorders.h"
 #include "import/spreadsheet/spreadsheet.h"
@@ -107,6 +108,21 @@ static bool is_table(const char *path)
     return is_table;
 }
 
+static bool take_record_head(void *argument, const char *bytes, size_t length)
+{
+    *(bool *)argument = cs_is_drill_record(bytes, length);
+    return false;
+}
+
+static bool is_drill_record(const char *path)
+{
+    bool is_record = false;
+    struct cs_text why = {0};
+    (void)!cs_os_read_pieces(path, take_record_head, &is_record, &why);
+    cs_text_free(&why);
+    return is_record;
+}
+
 const char *cs_output_evidence(const char *path)
 {
     static const char *const names[] = {
@@ -117,6 +133,9 @@ const char *cs_output_evidence(const char *path)
         [CS_FORMAT_OTHER] = NULL};
     if (cs_os_type(path) != CS_OS_FILE) {
         return NULL;
+    }
+    if (is_drill_record(path)) {
+        return "the record of a drill";
     }
     struct cs_arena *arena = cs_arena_new(CS_ARENA_LIMIT);
     struct sample sample = {cs_import_new(arena, &(struct cs_import_options){0}), 0};
@@ -269,8 +288,9 @@ bool cs_outputs_reserve(const char *option, const char *path)
 static bool is_output(const char *option)
 {
     static const char *const outputs[] = {
-        "report", "out",        "junit", "tap",       "trace",
-        "part",   "checkpoint", "save",  "test-plan", "save-architecture"};
+        "report",     "out",        "junit", "tap",       "trace",
+        "part",       "checkpoint", "save",  "test-plan", "save-architecture",
+        "save-design"};
     for (size_t i = 0; i < CS_LEN(outputs); i++) {
         if (strcmp(option, outputs[i]) == 0) {
             return true;

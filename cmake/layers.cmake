@@ -121,6 +121,7 @@ function(cs_embed target name file)
 endfunction()
 cs_embed(cs_scenarios schema_parts scenarios/src/reader/schema.json.in)
 cs_embed(cs_import collector_script import/collector/collect.ps1)
+cs_embed(cs_study drill_template study/drill/drill.ps1)
 # The style sheets and scripts of HTML reports, as arrays in C.
 file(GLOB html_parts CONFIGURE_DEPENDS
      "${ROOT_GLOB}/reports/formats/html/*.css" "${ROOT_GLOB}/reports/formats/html/*.js")

@@ -31,6 +31,15 @@ static const char *const form_names[FORMS] = {"within",
                                               "failovers-at-most",
                                               "missed"};
 
+enum cs_expect_form cs_expect_form_named(const char *name)
+{
+    int form = 0;
+    while (form < FORMS && strcmp(form_names[form], name) != 0) {
+        form++;
+    }
+    return (enum cs_expect_form)form;
+}
+
 /* ---- setting up ---- */
 
 static int rule_named(const struct cs_judgement *judgement, const char *id)
@@ -48,10 +57,7 @@ static void add(struct cs_expects *expects, const struct cs_record *record,
 {
     struct cs_expect *it = &expects->all[expects->count];
     it->record = record;
-    it->form = FORMS;
-    for (int i = 0; i < FORMS; i++) {
-        it->form = strcmp(form_names[i], record->what) == 0 ? (enum cs_expect_form)i : it->form;
-    }
+    it->form = cs_expect_form_named(record->what);
     it->rule = it->form == VERDICT ? rule_named(judgement, cs_ow_name(record->subject)) : -1;
     it->reached = it->left = it->out_since = it->actual_since = -1;
     it->who = (struct cs_ow_ref){CS_OW_OTHER, -1};

@@ -29,6 +29,9 @@ enum cs_expect_form {
     FORMS
 };
 
+/* The form with this name in traces; FORMS: there is none. */
+enum cs_expect_form cs_expect_form_named(const char *name);
+
 /* Which failures the present outage of a target's subject counts for. */
 struct cs_expect_blame {
     bool is_out;

@@ -183,6 +183,7 @@ check(fault-tree slow COST 5 RUN /usr/bin/python3 ${TESTS}/fault-tree.py "${PROG
 check(word slow COST 20 RUN /usr/bin/python3 ${TESTS}/word/read_test.py "${PROGRAM}")
 
 check(collector collector COST 60 RUN ${TESTS}/collector/run "${PROGRAM}" "${OTHER}/collector")
+check(drill drill COST 200 RUN ${TESTS}/drill/run "${PROGRAM}" "${OTHER}/collector")
 
 fixture(windows windows ${SOURCE}/tools/build-windows "${OTHER}/windows")
 check(windows windows NEEDS windows COST 100 RUN ${TESTS}/windows.sh "${PROGRAM}" "${OTHER}/windows")

@@ -48,7 +48,10 @@ if [ -n "$long" ]; then
     bad=1
 fi
 
-twice=$(grep -hoE '^(struct|union|enum) cs_\w+ \{' "${code[@]}" | sort | uniq -d)
+# Of two functions with one name in different layers, the linker silently takes the first.
+twice=$(grep -hoE '^(struct|union|enum) cs_\w+ \{' "${code[@]}" | sort | uniq -d
+    printf '%s\n' "${code[@]}" | grep '\.h$' | grep -v tests/ | xargs grep -hoE '^[A-Za-z][^(]*[ *]cs_\w+\(' |
+        grep -vE '^(static|typedef)' | grep -oE 'cs_\w+\($' | sort | uniq -d)
 if [ -n "$twice" ]; then
     echo "defined twice:"
     printf '    %s\n' "${twice//$'\n'/$'\n'    }"

@@ -59,7 +59,7 @@ echo "clang-tidy: $(grep -cx unchanged <<<"$found") files are unchanged since th
 
 # Scripts are without warnings.
 mapfile -t scripts < <(grep -dskip -lE '^#!/bin/bash' clustersim run-tests .ci/run tools/* tests/*.sh \
-    tests/{arena,browser,page,collector}/run tests/formats/{write,open,lint} tests/conclusions/lint \
+    tests/{arena,browser,page,collector,drill}/run tests/collector/powershell.sh tests/formats/{write,open,lint} tests/conclusions/lint \
     tests/oracle/random.sh)
 shellcheck -x -S style "${scripts[@]}" || bad=1
 

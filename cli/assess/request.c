@@ -128,6 +128,13 @@ static int read_design(struct cs_assess_order *order)
         return status;
     }
     order->design = scenario->design;
+    if (scenario->n_actions > 0 && cs_args_has(args, "test-plan")) {
+        cs_warnings_add(cs_arena_printf(
+            args->arena,
+            "%s: The test plan is made from the design, and does not have the actions of this "
+            "scenario. To perform those on a real cluster, use `clustersim drill`.",
+            scenario->file));
+    }
     return cs_assess_changes_read(args, source, &order->request);
 }
 

@@ -104,11 +104,12 @@ void cs_output_replace_stale(const struct cs_args *args, const char *error, int 
 {
     const struct cs_problem problem = {.kind = status == CS_EXIT_USAGE ? "mistake" : "file",
                                        .sentence = error};
-    const struct cs_suite_case test = {.name = "clustersim test",
-                                       .outcome = CS_OUTCOME_ERROR,
-                                       .exit_status = status,
-                                       .problems = &problem,
-                                       .n_problems = 1};
+    const struct cs_suite_case test = {
+        .name = cs_arena_printf(args->arena, "clustersim %s", args->command->name),
+        .outcome = CS_OUTCOME_ERROR,
+        .exit_status = status,
+        .problems = &problem,
+        .n_problems = 1};
     struct cs_suite suite = {.cases = &test, .count = 1, .found = 1, .exit_status = status};
     cs_suite_count(&suite);
     replace_stale(cs_args_value(args, "junit"), cs_suite_is_own_junit, cs_suite_junit, &suite);

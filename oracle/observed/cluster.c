@@ -144,11 +144,16 @@ static void drop_end(struct cs_text *text, const char *nothing)
 
 const char *cs_told_span(const struct cs_observed *world, cs_time duration)
 {
+    return cs_ow_span(world->arena, duration);
+}
+
+const char *cs_ow_span(struct cs_arena *arena, cs_time duration)
+{
     struct cs_text text = {0};
     cs_text_span(&text, duration < 0 ? 0 : duration); /* less than 0: of a hostile trace */
     drop_end(&text, " 0 s");
     drop_end(&text, " 0 min");
-    return cs_text_keep(world->arena, &text);
+    return cs_text_keep(arena, &text);
 }
 
 void *cs_told_grown(struct cs_observed *world, void *array, int used, int *room, size_t size)

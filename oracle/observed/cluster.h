@@ -673,6 +673,7 @@ const char *cs_told_node_name(const struct cs_observed *world, int node);
 
 /* A duration for people, exact: "0 s", "8.3 s", "2 min", "1 h 5 min". In the arena. */
 const char *cs_told_span(const struct cs_observed *world, cs_time duration);
+const char *cs_ow_span(struct cs_arena *arena, cs_time duration);
 
 /* Whether a text contains a word, or begins with it, whatever the case of its ASCII letters. */
 bool cs_ow_has(const char *text, const char *word);

@@ -237,3 +237,11 @@ void *cs_arena_copy(struct cs_arena *arena, const void *array, size_t count, siz
     CS_POISON(copy + count * size, size);
     return count == 0 ? copy : memcpy(copy, array, count * size);
 }
+
+/* The array is full whenever its count is a power of two. */
+void *cs_arena_one_more(struct cs_arena *arena, void *array, size_t count, size_t size)
+{
+    return (count & (count - 1)) != 0
+               ? array
+               : cs_arena_grow(arena, array, count, count == 0 ? 1 : 2 * count, size);
+}

@@ -46,6 +46,12 @@ void *cs_arena_copy(struct cs_arena *arena, const void *array, size_t count, siz
 void *cs_arena_grow(struct cs_arena *arena, const void *array, size_t count, size_t room,
                     size_t size);
 
+/* Adds an element to an array that has only grown in this way, from NULL, and is that element. */
+#define CS_APPEND(arena, array, count)                                                             \
+    (*((array) = cs_arena_one_more((arena), (array), (count), sizeof *(array)),                    \
+       &(array)[(count)++]))
+void *cs_arena_one_more(struct cs_arena *arena, void *array, size_t count, size_t size);
+
 /* Remembers all that the arena holds now. Only once, and not for an empty arena. */
 void cs_arena_save(struct cs_arena *arena);
 

@@ -78,6 +78,16 @@ static bool rehearse_all(struct cs_planner *planner)
     return true;
 }
 
+void cs_planner_begin(struct cs_planner *planner, const struct cs_scenario *calm)
+{
+    const struct cs_variant variant = {.scenario = calm, .until = CS_SECOND};
+    cs_models_prepare();
+    cs_planner_watch(planner, cs_variant_story(planner->arena, &variant));
+    cs_planner_list_unsimulated(planner);
+    cs_planner_classify(planner);
+    cs_drills_find(planner);
+}
+
 static const struct cs_acceptance_plan *make(struct cs_arena *arena, const struct cs_source *source,
                                              struct cs_changes changes,
                                              struct cs_recommendation recommended, uint64_t seed,
@@ -95,12 +105,7 @@ static const struct cs_acceptance_plan *make(struct cs_arena *arena, const struc
                                  .workers = workers,
                                  .language = cs_languages[0],
                                  .design = calm->design};
-    const struct cs_variant variant = {.scenario = calm, .until = CS_SECOND};
-    cs_models_prepare();
-    cs_planner_watch(&planner, cs_variant_story(arena, &variant));
-    cs_planner_list_unsimulated(&planner);
-    cs_planner_classify(&planner);
-    cs_drills_find(&planner);
+    cs_planner_begin(&planner, calm);
     if (!rehearse_each(&planner) || !rehearse_all(&planner)) {
         return NULL;
     }

@@ -154,6 +154,12 @@ struct cs_planner {
 #define CS_PLAN_SAY(planner, text, ...)                                                            \
     CS_FILLED((planner)->arena, (planner)->language, (text), __VA_ARGS__)
 
+/* ---- plan.c ---- */
+
+/* Fills a planner that has its arena, language and design, up to the drills that safety.c allows.
+ * `calm` is a scenario of that design without actions. */
+void cs_planner_begin(struct cs_planner *planner, const struct cs_scenario *calm);
+
 /* ---- watches.c ---- */
 
 /* Fills the watches, services, `home` and `main_role` from a run without actions. */
@@ -447,6 +453,11 @@ const char *cs_plan_scenario(const struct cs_planner *planner,
  * interrupted it. */
 bool cs_rehearse(const struct cs_planner *planner, struct cs_drill *drills, size_t count,
                  uint32_t repetitions);
+
+/* Why a test with this record is not allowed, as a text with the hole {name}; CS_FIXED_TEXTS: the
+ * record is harmless. `watch` is that of its subject, or NULL. */
+enum cs_fixed_text cs_trouble_in(const struct cs_planner *planner, const struct cs_record *record,
+                                 const struct cs_watch *watch);
 
 /* ---- premises.c ---- */
 

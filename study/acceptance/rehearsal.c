@@ -42,37 +42,49 @@ static void keep_longer(cs_time *longest, cs_time time)
 
 /* ---- Records ---- */
 
-/* A resource fails over instead. The core group has no service, and always uses up its failovers
- * when no node reaches the witness. */
-static bool may_exceed(const struct rehearsal *it, const struct cs_drill *drill,
-                       const struct cs_watch *watch)
-{
-    const struct cs_planner *planner = it->planner;
-    if (watch->kind == CS_WATCH_GROUP && drill->kind == CS_DRILL_WITNESS) {
-        const int core = planner->design->resources[planner->design->witness].group;
-        return watch == &planner->watches[cs_watch_of_group(planner, core)];
-    }
-    return watch->kind == CS_WATCH_RESOURCE;
-}
-
-static void look_for_trouble(const struct rehearsal *it, struct cs_drill *drill,
-                             const struct cs_record *record, const struct cs_watch *watch)
+enum cs_fixed_text cs_trouble_in(const struct cs_planner *planner, const struct cs_record *record,
+                                 const struct cs_watch *watch)
 {
     const bool is_state = record->kind == CS_KIND_STATE;
     const bool ends_abruptly = (is_state && cs_same_text(record->to, "Failed")) ||
                                (record->kind == CS_KIND_CALL &&
                                 cs_same_text(record->what, "Terminate"));
     if (record->kind == CS_KIND_LOSS || (watch != NULL && watch->holds_data && ends_abruptly)) {
-        note_trouble(drill, CS_T_PLAN_OUT_DATA);
-    } else if (is_state && cs_is_part(record->subject, CS_PT_CLUSTER) &&
-               cs_same_text(record->to, "Down") && it->planner->design->n_nodes > 1) {
-        note_trouble(drill, CS_T_PLAN_OUT_QUORUM);
-    } else if (record->kind == CS_KIND_COUNT && cs_same_text(record->to, "refused") &&
-               watch != NULL && !may_exceed(it, drill, watch)) {
-        note_trouble(drill, CS_T_PLAN_OUT_LIMIT);
-    } else if (record->kind == CS_KIND_NO_EFFECT && !cs_same_text(record->from, "success") &&
-               strstr(record->subject, "-start") == NULL) {
-        note_trouble(drill, CS_T_PLAN_OUT_REFUSED);
+        return CS_T_PLAN_OUT_DATA;
+    }
+    if (is_state && cs_is_part(record->subject, CS_PT_CLUSTER) &&
+        cs_same_text(record->to, "Down") && planner->design->n_nodes > 1) {
+        return CS_T_PLAN_OUT_QUORUM;
+    }
+    if (record->kind == CS_KIND_COUNT && cs_same_text(record->to, "refused") && watch != NULL &&
+        watch->kind != CS_WATCH_RESOURCE) { /* a resource fails over instead */
+        return CS_T_PLAN_OUT_LIMIT;
+    }
+    return record->kind == CS_KIND_NO_EFFECT && !cs_same_text(record->from, "success") &&
+                   strstr(record->subject, "-start") == NULL
+               ? CS_T_PLAN_OUT_REFUSED
+               : CS_FIXED_TEXTS;
+}
+
+/* The core group has no service, and always uses up its failovers when no node reaches the witness.
+ */
+static bool may_exceed(const struct cs_planner *planner, const struct cs_drill *drill,
+                       const struct cs_watch *watch)
+{
+    if (drill->kind != CS_DRILL_WITNESS) {
+        return false;
+    }
+    const int core = planner->design->resources[planner->design->witness].group;
+    return watch == &planner->watches[cs_watch_of_group(planner, core)];
+}
+
+static void look_for_trouble(const struct rehearsal *it, struct cs_drill *drill,
+                             const struct cs_record *record, const struct cs_watch *watch)
+{
+    const enum cs_fixed_text trouble = cs_trouble_in(it->planner, record, watch);
+    if (trouble != CS_FIXED_TEXTS &&
+        (trouble != CS_T_PLAN_OUT_LIMIT || !may_exceed(it->planner, drill, watch))) {
+        note_trouble(drill, trouble);
     }
 }
 

@@ -231,15 +231,7 @@ const char *cs_plan_number(const struct cs_planner *planner, int64_t value)
 void cs_instruct(const struct cs_planner *planner, struct cs_instructions *to, const char *text,
                  const char *command)
 {
-    if ((to->count & (to->count - 1)) == 0) { /* full at each power of two */
-        struct cs_test_instruction *list = CS_NEW_ARRAY(planner->arena, struct cs_test_instruction,
-                                                        2 * to->count + 1);
-        for (size_t i = 0; i < to->count; i++) {
-            list[i] = to->list[i];
-        }
-        to->list = list;
-    }
-    to->list[to->count++] = (struct cs_test_instruction){text, command};
+    CS_APPEND(planner->arena, to->list, to->count) = (struct cs_test_instruction){text, command};
 }
 
 /* ---- Where the roles are ---- */

@@ -66,8 +66,9 @@ Test(cli, a_wrong_command_line_is_answered_by_one_exact_message_and_status_2)
         {"@ judge a --json --timeline",
          "--json prints the whole result: leave out --timeline\nclustersim: see clustersim judge "
          "--help\n"},
-        {"@ judge a b", "unexpected argument \"b\": expected clustersim judge TRACE\nclustersim: "
-                        "see clustersim judge --help\n"},
+        {"@ drill a b",
+         "unexpected argument \"b\": expected clustersim drill SCENARIO\nclustersim: "
+         "see clustersim drill --help\n"},
         {"@ judge " TRACE " --width 5",
          "--width \"5\": expected a number of columns from 20 to 1000\nclustersim: see clustersim "
          "judge --help\n"},

@@ -4,27 +4,10 @@ param([string]$Script, [string]$Work)
 $env:COMPUTERNAME = 'NODE1'
 Import-Module $PSScriptRoot/FailoverClusters -DisableNameChecking -WarningAction Ignore -ErrorAction Stop
 trap { Write-Host "FAILED: $_ $($_.ScriptStackTrace)"; exit 1 }
-$problems = 0
-
-function Expect([string]$What, $Found, $Expected) {
-    if ("$Found" -ceq "$Expected") { return }
-    Write-Host "FAILED: ${What}: expected '$Expected', found '$Found'"
-    $script:problems++
-}
 
 # ---- Its text ----
 
-$errors = $null
-$tree = [Management.Automation.Language.Parser]::ParseFile($Script, [ref]$null, [ref]$errors)
-$parts = $tree.FindAll({ $true }, $true)
-Expect 'syntax errors' $errors ''
-Expect 'lines beyond 120 columns' ([IO.File]::ReadAllLines($Script).Where({ $_.Length -gt 120 })) ''
-Expect 'characters beyond ASCII' ([IO.File]::ReadAllBytes($Script) -gt 126) ''
-Expect 'syntax that Windows PowerShell 5.1 lacks' $parts.Where({
-    $_.GetType().Name -in 'TernaryExpressionAst', 'PipelineChainAst' -or $_.NullConditional -or $_.Background -or $_.CleanBlock -or
-    "$($_.Operator)" -like 'QuestionQuestion*' -or
-    ($_.GetType().Name -eq 'ConstantExpressionAst' -and $_.Extent.Text -match '^\d+(u|ul|us|uy|y|s|n)$|^0b') -or
-    ($_.GetType().Name -like '*String*ExpressionAst' -and $_.Extent.Text -cmatch '`(e|u\{)') }) ''
+. $PSScriptRoot/syntax.ps1 $Script
 
 # Whoever adds a command, parameter or method makes sure that it changes nothing, and that 5.1 has it.
 $own = $parts.Where({ $_.GetType().Name -eq 'FunctionDefinitionAst' }).Name

@@ -1,4 +1,5 @@
 #include "reports/pictures/story/scale.h"
+#include "reports/language/numbers.h"
 
 #include <stdlib.h>
 
@@ -169,7 +170,9 @@ static void draw_tick(struct ticks *ticks, cs_time since)
     const struct cs_drawing *drawing = ticks->drawing;
     const struct cs_lettering lettering = cs_layer_lettering(CS_ON_SMALL);
     const int x = cs_scale_x(ticks->scale, ticks->scale->zero + since);
-    const char *text = since == 0 ? "0" : cs_doc_span(drawing->report, since);
+    const char *text = since == 0                ? "0"
+                       : drawing->report == NULL ? cs_say_span(drawing->arena, (double)since)
+                                                 : cs_doc_span(drawing->report, since);
     const int half = cs_letters_width(&lettering, text) / 2;
     if (since % cs_story_short_unit(since) == 0 && x - half > ticks->end + 6 * CS_PIXEL &&
         x + half <= drawing->width) {

@@ -476,6 +476,9 @@ struct cs_loaded cs_load(struct cs_arena *arena, const struct cs_load_request *r
     if (request->tree != NULL && loaded.design != NULL) {
         *request->tree = cs_json_save(load.reader.json, load.design, arena);
     }
+    if (request->own_tree != NULL && loaded.design != NULL) {
+        *request->own_tree = cs_json_save(load.reader.json, root, arena);
+    }
     end(&load);
     return cs_diags_any(diags) ? (struct cs_loaded){0} : loaded;
 }

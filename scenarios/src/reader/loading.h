@@ -23,6 +23,7 @@ struct cs_load_request {
     bool design_changes_only;              /* skip changes of a scenario's members */
     uint64_t *fingerprint;                 /* takes that of the design; may be NULL */
     const struct cs_json_saved **tree;     /* takes the design's, with all changes; may be NULL */
+    const struct cs_json_saved **own_tree; /* the same of the file itself */
 };
 
 struct cs_loaded {

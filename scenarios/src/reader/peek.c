@@ -176,9 +176,13 @@ static bool is_cover(const cJSON *root)
 
 static const struct sort *sort_of(const char *bytes, size_t length, const cJSON *root)
 {
-    static const char head[] = "clustersim-part ";
+    static const char head[] = "clustersim-part ", drill[] = "{\"drill\":";
+    static const struct sort record = {"the record of a drill", "Use `clustersim judge`"};
     if (cs_looks_like_trace(bytes, length)) {
         return &trace;
+    }
+    if (length > sizeof drill && memcmp(bytes, drill, sizeof drill - 1) == 0) {
+        return &record;
     }
     if (length > sizeof head && memcmp(bytes, head, sizeof head - 1) == 0) {
         return &part;

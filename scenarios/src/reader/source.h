@@ -96,6 +96,10 @@ CS_MUST_USE struct cs_scenario *cs_source_campaign(struct cs_arena *arena,
 CS_MUST_USE const struct cs_json_saved *
 cs_source_tree(struct cs_arena *arena, const struct cs_source *source, struct cs_changes changes);
 
+/* The same of the file itself, with the changes of a scenario's own members. */
+CS_MUST_USE const struct cs_json_saved *cs_source_own_tree(struct cs_arena *arena,
+                                                           const struct cs_source *source);
+
 /* A digest of the design's members that is the same in every version; 0: it doesn't load. */
 uint64_t cs_source_fingerprint(const struct cs_source *source);
 

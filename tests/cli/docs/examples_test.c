@@ -26,7 +26,8 @@ static const char fixtures[] =
     "cd given && ln -s ../scenarios . && "
     "@ init design plan.json --nodes Cluster1,Node1 --template xprotect && "
     "@ init design small.json --witness file-share && "
-    "mkdir docs && cp -R " CS_SOURCE_DIR "/docs/example-export docs && "
+    "mkdir docs && cp -R " CS_SOURCE_DIR
+    "/docs/example-* docs && cp docs/example-drill/record.jsonl . && "
     "ln -s docs/example-export export && cp " CS_SOURCE_DIR "/docs/recorders.csv . && "
     "cp plan.json design.json && cp plan.json cluster.json && "
     "cp scenarios/designs/xprotect-standalone.json standalone.json && "

@@ -1,0 +1,175 @@
+/* clustersim drill: writes the script that times a scenario on a real cluster. */
+#include <string.h>
+
+#include "cli/input.h"
+#include "cli/options.h"
+#include "cli/outputs.h"
+#include "cli/paths.h"
+#include "cli/warnings.h"
+#include "oracle/polled/judge.h"
+#include "reports/language/numbers.h"
+#include "study/drill/plan.h"
+
+/* An error for each step that the drill can't have, or only in a laboratory. */
+static int refuse_steps(const struct cs_args *args, const struct cs_drill_plan *plan)
+{
+    struct cs_diags diags;
+    cs_diags_init(&diags, args->arena);
+    const struct cs_tester_step *last = NULL; /* the repetitions of an action share its line */
+    for (const struct cs_tester_step *it = plan->steps; it < plan->steps + plan->n_steps; it++) {
+        if ((it->refusal == NULL && (it->risk == NULL || plan->is_for_laboratory)) ||
+            (last != NULL && last->action->line == it->action->line &&
+             last->action->verb == it->action->verb)) {
+            continue;
+        }
+        last = it;
+        struct cs_text message = {0};
+        const char *text = it->refusal != NULL
+                               ? it->refusal
+                               : cs_arena_printf(
+                                     args->arena,
+                                     "This step is not known to be safe. %s On a cluster that you "
+                                     "can afford to damage, add --laboratory.",
+                                     it->risk);
+        cs_paper_clean(&message, text);
+        const ptrdiff_t place = it->action - plan->scenario->actions - it->action->repetitions;
+        cs_diags_add(
+            &diags, &(struct cs_diag){.file = plan->scenario->file,
+                                      .line = it->action->line,
+                                      .column = it->action->line > 0,
+                                      .path = cs_arena_printf(args->arena, "$.actions[%td]", place),
+                                      .message = cs_text_keep(args->arena, &message)});
+    }
+    return cs_diags_any(&diags) ? cs_say_diags(&diags) : CS_EXIT_HELD;
+}
+
+static void print_steps(struct cs_paper *paper, struct cs_arena *arena,
+                        const struct cs_drill_plan *plan)
+{
+    enum { MOST_SHOWN = 9, NUMBER = 3 };
+    const size_t shown = plan->n_steps > MOST_SHOWN ? MOST_SHOWN - 1 : plan->n_steps;
+    for (size_t i = 0; i < shown; i++) {
+        const struct cs_tester_step *it = &plan->steps[i];
+        const struct cs_cell cells[] = {
+            {cs_arena_printf(arena, "%zu.", i + 1), NUMBER, CS_INK_PLAIN},
+            {cs_arena_printf(arena, "%s%s", it->text,
+                             it->risk == NULL ? "" : " Only for a laboratory."),
+             0, it->risk == NULL ? CS_INK_PLAIN : CS_INK_BAD}};
+        cs_paper_row(paper, 2, cells, CS_LEN(cells));
+    }
+    if (plan->n_steps > MOST_SHOWN) {
+        cs_paper_text(paper, 2, CS_INK_PLAIN,
+                      cs_arena_printf(arena, "The script has all %zu steps.", plan->n_steps));
+    }
+}
+
+static void print_screen(struct cs_paper *paper, struct cs_arena *arena,
+                         const struct cs_drill_plan *plan, const char *file)
+{
+    const struct cs_trace *trace = plan->simulated->trace;
+    const struct cs_judgement *simulated = cs_oracle_judge(arena, trace);
+    const struct cs_polled_judgement *judgement = cs_polled_judge(
+        arena, &(struct cs_polled_request){cs_probes_watched(arena, &plan->probes), trace,
+                                           simulated, false});
+    const size_t count = judgement->count - judgement->of[CS_VERDICT_NOT_EXERCISED];
+    cs_paper_text(paper, 0, CS_INK_BOLD,
+                  cs_arena_printf(arena, "Wrote %s: %s", file, plan->scenario->title));
+    print_steps(paper, arena, plan);
+    cs_paper_gap(paper);
+    cs_paper_text(paper, 0, CS_INK_PLAIN,
+                  cs_arena_printf(arena,
+                                  "The script only observes, and you perform the steps. It watches "
+                                  "for %s%s. Its probes cover %zu of %zu %s.",
+                                  cs_say_span(arena, (double)plan->watch_after),
+                                  plan->n_steps == 0 ? "" : " after the last one",
+                                  count - judgement->unwatched, count,
+                                  count == 1 ? "expectation" : "expectations"));
+    for (size_t i = 0; i < plan->n_limits; i++) {
+        cs_paper_text(paper, 0, CS_INK_DOUBT, plan->limits[i]);
+    }
+    if (simulated->exit_status != CS_EXIT_HELD) {
+        cs_paper_text(
+            paper, 0, CS_INK_BAD,
+            "This scenario does not pass in the simulation, so a healthy cluster may fail it too. "
+            "See why with `clustersim run`, and check that \"until\" leaves time to recover.");
+    }
+    cs_paper_text(paper, 0, CS_INK_PLAIN,
+                  "No drill has run on a real cluster yet. Read the script, and run it in "
+                  "PowerShell on a computer that no step affects. Then give its record to "
+                  "`clustersim judge`.");
+}
+
+static int command(const struct cs_args *args)
+{
+    int status = CS_EXIT_HELD;
+    struct cs_text out = {0}, script = {0};
+    struct cs_paper paper;
+    const char *file = cs_args_has(args, "out") ? cs_args_value(args, "out") : "drill.ps1";
+    if (!cs_paper_for(args, &out, &paper)) {
+        return CS_EXIT_USAGE;
+    }
+    if (file[0] == '\0') {
+        return cs_usage_error(args, "--out requires a file name, or - for standard output");
+    }
+    const struct cs_source *source = cs_open_input(args, args->arena, args->operands[0],
+                                                   CS_SOURCE_SCENARIO);
+    const struct cs_scenario *scenario = cs_input_scenario(args->arena, source, &status);
+    if (scenario == NULL) {
+        return status;
+    }
+    const struct cs_drill_plan *plan = cs_drill_plan_make(args->arena, scenario,
+                                                          cs_args_has(args, "laboratory"));
+    status = refuse_steps(args, plan);
+    if (status != CS_EXIT_HELD) {
+        return status;
+    }
+    cs_drill_script(args->arena, plan, source, &script);
+    if (strcmp(file, "-") == 0) {
+        status = cs_put(&script, status);
+        cs_text_free(&script);
+        return status;
+    }
+    cs_output_add(NULL, file, &script);
+    status = cs_outputs_write(status);
+    if (status == CS_EXIT_HELD) {
+        print_screen(&paper, args->arena, plan, file);
+        cs_warnings_print(args, &paper);
+        status = cs_put(&out, status);
+    }
+    cs_text_free(&out);
+    return status;
+}
+
+/* ---- The command line ---- */
+
+static const struct cs_option options[] = {
+    {"out", "FILE", "the script; - prints it (default: drill.ps1)"},
+    {"laboratory", NULL, "allow steps that can damage the cluster or its data"},
+    CS_SET_OPTION("design or scenario"),
+    CS_WIDTH_OPTION,
+    CS_HELP_OPTION,
+    CS_END};
+
+static const char *const examples[] = {
+    "clustersim drill scenarios/xprotect/xp-node-restart.json -o drill.ps1",
+    "Write the script for a restart of both nodes",
+    "clustersim drill scenarios/xprotect/xp-disk-lost.json --laboratory",
+    "The same for a test that risks data",
+    NULL,
+};
+
+const struct cs_command cs_command_drill = {
+    .name = "drill",
+    .operands = "SCENARIO",
+    .summary = "write a script that times a scenario on a real cluster",
+    .text = "Writes a PowerShell script that shows each step of the scenario, and records what the "
+            "cluster, SQL Server and XProtect do while you perform it. The script changes nothing. "
+            "`clustersim judge` then applies the scenario's expectations to its record.\n"
+            "A step that the acceptance test plan would not allow needs --laboratory. No drill has "
+            "run on a real cluster yet.\n",
+    .examples = examples,
+    .options = options,
+    .least = 1,
+    .most = 1,
+    .run = command,
+};

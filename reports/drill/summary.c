@@ -1,0 +1,336 @@
+/* What a drill has measured, in sentences and tables. */
+#include <string.h>
+
+#include "reports/document/summary.h"
+#include "reports/drill/parts.h"
+#include "reports/language/outcome/story.h"
+
+#define SAY CS_DRILL_SAY
+
+static int urgency_of(const struct cs_measured_service *service)
+{
+    enum { QUIET, SIMULATED_ONLY, OUT, LONGER, LASTING };
+    if (service->downtime.outages == 0) {
+        return service->simulated.least > 0 ? SIMULATED_ONLY : QUIET;
+    }
+    return service->downtime.lasts ? LASTING : cs_drill_is_longer(service) ? LONGER : OUT;
+}
+
+const struct cs_measured_service *cs_drill_lead(const struct cs_measurement *measurement)
+{
+    const struct cs_measured_service *lead = NULL;
+    for (size_t i = 0; i < measurement->n_services; i++) {
+        const struct cs_measured_service *it = &measurement->services[i];
+        lead = lead == NULL || urgency_of(it) > urgency_of(lead) ? it : lead;
+    }
+    return lead;
+}
+
+const char *cs_drill_name(const struct cs_document *document, const struct cs_poll_series *series)
+{
+    const char *subject = series->subject;
+    if (cs_is_part(subject, CS_PT_CLIENT)) {
+        return cs_service_name(document->arena, document->cover->language, subject);
+    }
+    return series->aspect == CS_POLLED_STATE
+               ? cs_story_name(subject)
+               : SAY(document,
+                     series->aspect == CS_POLLED_SERVES ? CS_T_DRILL_WITH_DATABASES
+                                                        : CS_T_DRILL_DATABASE,
+                     {"name", cs_story_name(subject)});
+}
+
+bool cs_drill_is_longer(const struct cs_measured_service *service)
+{
+    return service->downtime.total.least > service->simulated.most;
+}
+
+const char *cs_drill_figure(const struct cs_document *document,
+                            const struct cs_measured_service *service)
+{
+    const struct cs_polled_downtime *down = &service->downtime;
+    if (down->outages == 0) {
+        return cs_doc_fixed(document, down->has_gaps ? CS_T_DRILL_NONE_SEEN : CS_T_FIRST_NONE);
+    }
+    if (down->lasts) {
+        return SAY(document, CS_T_DRILL_AT_LEAST,
+                   {"span", cs_polled_span(document->arena, down->total.least)});
+    }
+    return down->has_gaps ? cs_polled_bounds(document->arena, down->total)
+                          : cs_polled_span(document->arena, down->likely);
+}
+
+const char *cs_drill_range(const struct cs_document *document,
+                           const struct cs_measured_service *service)
+{
+    if (service->simulated.most == CS_NEVER) {
+        return SAY(document, CS_T_DRILL_AT_LEAST,
+                   {"span", cs_polled_span(document->arena, service->simulated.least)});
+    }
+    return service->simulated.most == 0 ? cs_doc_fixed(document, CS_T_FIRST_NONE)
+                                        : cs_polled_bounds(document->arena, service->simulated);
+}
+
+/* ---- Sentences ---- */
+
+const char *cs_drill_headline(const struct cs_document *document,
+                              const struct cs_measurement *measurement)
+{
+    const struct cs_measured_service *lead = cs_drill_lead(measurement);
+    if (lead == NULL || lead->downtime.outages == 0) {
+        return cs_doc_fixed(document, measurement->polls->n_series == 0 ? CS_T_DRILL_NO_POLLS
+                                      : lead == NULL                    ? CS_T_DRILL_NO_SERVICE
+                                                                        : CS_T_DRILL_NO_OUTAGE);
+    }
+    return SAY(document,
+               lead->downtime.lasts         ? CS_T_DRILL_STILL_OUT
+               : lead->downtime.outages > 1 ? CS_T_DRILL_OUT_OFTEN
+                                            : CS_T_DRILL_OUT,
+               {"name", cs_drill_name(document, lead->series)},
+               {"count", cs_doc_number(document, lead->downtime.outages)},
+               {"span", cs_drill_figure(document, lead)});
+}
+
+static const char *limit_of(const struct cs_document *document,
+                            const struct cs_polled_verdict *target)
+{
+    return cs_polled_span(document->arena, target->expect->value);
+}
+
+const char *cs_drill_comparison(const struct cs_document *document,
+                                const struct cs_measurement *measurement)
+{
+    const struct cs_measured_service *lead = cs_drill_lead(measurement);
+    struct cs_text text = {0};
+    if (lead == NULL || lead->downtime.outages == 0) {
+        return lead == NULL || lead->simulated.least == 0
+                   ? ""
+                   : SAY(document, CS_T_DRILL_ONLY_SIMULATED,
+                         {"name", cs_drill_name(document, lead->series)},
+                         {"range", cs_drill_range(document, lead)});
+    }
+    const bool is_shorter = lead->downtime.total.most < lead->simulated.least;
+    const enum cs_fixed_text how = lead->simulated.most == 0  ? CS_T_DRILL_UNEXPECTED
+                                   : cs_drill_is_longer(lead) ? CS_T_DRILL_LONGER
+                                   : is_shorter               ? CS_T_DRILL_SHORTER
+                                                              : CS_T_DRILL_WITHIN;
+    if (!lead->downtime.lasts && (how != CS_T_DRILL_WITHIN || !lead->downtime.has_gaps)) {
+        cs_say_sentence(&text, SAY(document, how, {"range", cs_drill_range(document, lead)}));
+    }
+    if (lead->target != NULL && lead->target->verdict != CS_VERDICT_UNDECIDED) {
+        cs_say_sentence(&text,
+                        SAY(document,
+                            lead->target->verdict == CS_VERDICT_PASS ? CS_T_DRILL_TARGET_MET
+                                                                     : CS_T_DRILL_TARGET_MISSED,
+                            {"span", limit_of(document, lead->target)}));
+    }
+    return cs_text_keep(document->arena, &text);
+}
+
+static void say_count(const struct cs_document *document, struct cs_text *out,
+                      enum cs_fixed_text text, size_t count, size_t total)
+{
+    if (count > 0) {
+        cs_say_sentence(out, SAY(document, text, {"count", cs_doc_number(document, count)},
+                                 {"total", cs_doc_number(document, total)}));
+    }
+}
+
+const char *cs_drill_score(const struct cs_document *document,
+                           const struct cs_measurement *measurement)
+{
+    const struct cs_polled_judgement *all = measurement->judgement;
+    const size_t passed = all->of[CS_VERDICT_PASS], failed = all->of[CS_VERDICT_FAIL];
+    size_t unwatched = 0; /* and not left out */
+    for (size_t i = 0; i < all->count; i++) {
+        unwatched += !all->list[i].is_watched && all->list[i].verdict == CS_VERDICT_UNDECIDED;
+    }
+    const size_t open = all->of[CS_VERDICT_UNDECIDED];
+    struct cs_text text = {0};
+    cs_say_sentence(
+        &text, measurement->polls->is_complete ? NULL : cs_doc_fixed(document, CS_T_DRILL_CUT));
+    say_count(document, &text, CS_T_DRILL_FAILED, failed, passed + failed);
+    say_count(document, &text,
+              open + all->unwatched == 0 ? CS_T_DRILL_PASSED_ALL : CS_T_DRILL_PASSED,
+              failed == 0 ? passed : 0, 0);
+    cs_say_sentence(&text, passed + failed == 0 ? cs_doc_fixed(document, CS_T_DRILL_NOTHING_DECIDED)
+                                                : NULL);
+    say_count(document, &text, CS_T_DRILL_UNDECIDED, passed + failed == 0 ? 0 : open - unwatched,
+              0);
+    if (measurement->polls->n_series > 0) {
+        say_count(document, &text, CS_T_DRILL_UNWATCHED, unwatched, 0);
+        say_count(document, &text, CS_T_DRILL_LEFT_OUT, all->unwatched - unwatched, 0);
+    }
+    return cs_text_keep(document->arena, &text);
+}
+
+/* ---- Tables ---- */
+
+static void add_result(struct cs_document *document, const struct cs_polled_verdict *verdict)
+{
+    const enum cs_fixed_text failure = verdict->is_target ? CS_T_DRILL_MISSED : CS_T_DRILL_NOT_MET;
+    const bool fails = verdict->verdict == CS_VERDICT_FAIL;
+    const bool passes = verdict->verdict == CS_VERDICT_PASS;
+    cs_doc_add(document,
+               cs_doc_fixed(document, fails    ? failure
+                                      : passes ? CS_T_DRILL_MET
+                                               : CS_T_DRILL_OPEN),
+               fails    ? CS_INK_BAD
+               : passes ? CS_INK_GOOD
+                        : CS_INK_DOUBT,
+               0);
+}
+
+static void add_service(struct cs_document *document, const struct cs_measured_service *it,
+                        bool has_targets)
+{
+    cs_doc_add(document, cs_drill_name(document, it->series), CS_INK_PLAIN, 0);
+    cs_doc_add(document, cs_drill_figure(document, it), CS_INK_BOLD, 0);
+    cs_doc_add(document, cs_drill_range(document, it), CS_INK_PLAIN, 0);
+    if (it->target != NULL) {
+        cs_doc_add(document, limit_of(document, it->target), CS_INK_PLAIN, 0);
+        add_result(document, it->target);
+    } else if (has_targets) {
+        cs_doc_add(document, "", CS_INK_PLAIN, 0);
+        cs_doc_add(document, "", CS_INK_PLAIN, 0);
+    }
+}
+
+/* The table has the total of the outages, but a target is for the longest. */
+static void add_longest(struct cs_document *document, const struct cs_measured_service *it)
+{
+    const struct cs_polled_downtime *down = &it->downtime;
+    if (down->outages > 1 && it->target != NULL) {
+        cs_doc_text(
+            document, CS_INK_PLAIN,
+            SAY(document, CS_T_DRILL_LONGEST, {"name", cs_drill_name(document, it->series)},
+                {"span", down->has_gaps ? cs_polled_bounds(document->arena, down->longest)
+                                        : cs_polled_span(document->arena, down->likely_longest)}));
+    }
+}
+
+void cs_drill_services(struct cs_document *document, const struct cs_measurement *measurement)
+{
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_DRILL_SERVICE), CS_ALIGN_START, 1},
+        {cs_doc_fixed(document, CS_T_DRILL_MEASURED), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_DRILL_SIMULATED), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_DRILL_TARGET), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_DRILL_RESULT), CS_ALIGN_START, 0}};
+    bool has_targets = false;
+    for (size_t i = 0; i < measurement->n_services; i++) {
+        has_targets = has_targets || measurement->services[i].target != NULL;
+    }
+    cs_doc_table(document, NULL, columns, CS_LEN(columns) - (has_targets ? 0 : 2));
+    for (size_t i = 0; i < measurement->n_services; i++) {
+        add_service(document, &measurement->services[i], has_targets);
+    }
+    (void)cs_doc_drop_if_empty(document);
+    for (size_t i = 0; i < measurement->n_services; i++) {
+        add_longest(document, &measurement->services[i]);
+    }
+    bool is_named[CS_CLIENT_TYPES] = {false};
+    struct cs_text names = {0};
+    for (size_t i = 0; i < measurement->n_services; i++) {
+        const char *subject = measurement->services[i].series->subject;
+        is_named[cs_is_part(subject, CS_PT_CLIENT) ? cs_client_of(subject) : 0] |= cs_is_part(
+            subject, CS_PT_CLIENT);
+    }
+    for (int rank = 0; rank <= CS_SERVICE_OTHER; rank++) { /* each kind once, by importance */
+        for (size_t i = 0; i < measurement->n_unwatched; i++) {
+            const enum cs_client_id type = cs_client_of(measurement->unwatched[i]);
+            if ((int)cs_service_class_of(measurement->unwatched[i]) == rank && !is_named[type]) {
+                is_named[type] = true;
+                cs_text_printf(&names, "%s%s", names.length == 0 ? "" : ", ",
+                               cs_client_types[type].name);
+            }
+        }
+    }
+    if (names.length > 0) {
+        cs_doc_text(document, CS_INK_FAINT,
+                    SAY(document, CS_T_DRILL_NOT_WATCHED,
+                        {"names", cs_text_keep(document->arena, &names)}));
+    }
+}
+
+void cs_drill_expectations(struct cs_document *document, const struct cs_measurement *measurement,
+                           bool all)
+{
+    static const enum cs_verdict order[] = {CS_VERDICT_FAIL, CS_VERDICT_UNDECIDED, CS_VERDICT_PASS};
+    const struct cs_polled_judgement *judgement = measurement->judgement;
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_DRILL_EXPECTED), CS_ALIGN_START, 3},
+        {cs_doc_fixed(document, CS_T_DRILL_RESULT), CS_ALIGN_START, 0},
+        {cs_doc_fixed(document, CS_T_DRILL_FOUND), CS_ALIGN_START, 2}};
+    if (all) {
+        cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    } else {
+        cs_doc_list(document);
+    }
+    for (size_t k = 0; k < CS_LEN(order) - !all; k++) {
+        for (const struct cs_polled_verdict *it = judgement->list;
+             it < judgement->list + judgement->count; it++) {
+            if (it->verdict != order[k] || !it->is_watched || (!all && it->fail_expected)) {
+                continue;
+            }
+            const char *expected = cs_doc_without_types(document, it->expected);
+            if (all) {
+                cs_doc_add(document, expected, CS_INK_PLAIN, 0);
+                add_result(document, it);
+                cs_doc_add(document, cs_doc_sentence(document, it->found), CS_INK_PLAIN, 0);
+            } else {
+                cs_doc_add(document,
+                           SAY(document, k == 0 ? CS_T_DRILL_ITEM_FAILED : CS_T_DRILL_ITEM_OPEN,
+                               {"expected", expected},
+                               {"found", cs_doc_sentence(document, it->found)}),
+                           k == 0 ? CS_INK_BAD : CS_INK_DOUBT, 0);
+            }
+        }
+    }
+    (void)cs_doc_drop_if_empty(document);
+}
+
+/* ---- How sure this is ---- */
+
+/* "2027-01-05 10:00" */
+static const char *start_text(struct cs_arena *arena, const char *started)
+{
+    enum { DAY = 10, MINUTE = 5 };
+    return strspn(started, "0123456789-:TZ") > DAY + MINUTE && started[DAY] == 'T'
+               ? cs_arena_printf(arena, "%.*s %.*s", DAY, started, MINUTE, started + DAY + 1)
+               : started;
+}
+
+void cs_drill_certainty(struct cs_document *document, const struct cs_measurement *measurement)
+{
+    struct cs_arena *arena = document->arena;
+    const struct cs_polls *polls = measurement->polls;
+    const struct cs_measured_service *lead = cs_drill_lead(measurement);
+    struct cs_text text = {0};
+    cs_say_sentence(&text,
+                    SAY(document, CS_T_DRILL_METHOD, {"time", start_text(arena, polls->started)},
+                        {"length", cs_polled_span(arena, polls->end)},
+                        {"interval", cs_polled_span(arena, polls->interval)}));
+    if (lead != NULL && lead->downtime.outages > 0 && !lead->downtime.lasts &&
+        !lead->downtime.has_gaps) {
+        cs_say_sentence(&text, SAY(document, CS_T_DRILL_ERROR,
+                                   {"name", cs_drill_name(document, lead->series)},
+                                   {"least", cs_polled_span(arena, lead->downtime.total.least)},
+                                   {"most", cs_polled_span(arena, lead->downtime.total.most)}));
+    }
+    if (lead != NULL) {
+        cs_say_sentence(&text, SAY(document, CS_T_DRILL_ONE_RUN,
+                                   {"count", cs_doc_number(document, measurement->runs)}));
+    }
+    cs_doc_text(document, CS_INK_PLAIN, cs_text_keep(arena, &text));
+    for (const struct cs_poll_probe *it = polls->probes; it < polls->probes + polls->n_probes;
+         it++) {
+        if (it->unknown > 0) {
+            cs_doc_text(document, CS_INK_DOUBT,
+                        SAY(document, CS_T_DRILL_PROBE_FAILED, {"name", it->name},
+                            {"count", cs_doc_number(document, it->unknown)},
+                            {"total", cs_doc_number(document, it->polls)},
+                            {"text", it->why == NULL ? "" : it->why}));
+        }
+    }
+}

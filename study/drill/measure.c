@@ -1,0 +1,232 @@
+#include "study/drill/measure.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "oracle/polled/judge.h"
+#include "oracle/polled/periods.h"
+#include "outcome/index.h"
+#include "outcome/outages.h"
+#include "study/repeat.h"
+#include "study/replications.h"
+#include "study/simulator.h"
+#include "study/variant.h"
+
+const struct cs_polled_step *cs_foreign_step(const struct cs_polls *polls,
+                                             const struct cs_scenario *scenario)
+{
+    size_t known = 0;
+    for (int i = 0; i < scenario->n_actions; i++) {
+        known += cs_polls_step(polls, scenario->actions[i].id) != NULL;
+    }
+    for (size_t s = 0; known < polls->n_steps && s < polls->n_steps; s++) {
+        bool is_known = false;
+        for (int i = 0; i < scenario->n_actions && !is_known; i++) {
+            is_known = strcmp(scenario->actions[i].id, polls->steps[s].id) == 0;
+        }
+        if (!is_known) {
+            return &polls->steps[s];
+        }
+    }
+    return NULL;
+}
+
+/* ---- Services ---- */
+
+static const struct cs_polled_verdict *target_of(const struct cs_polled_judgement *judgement,
+                                                 const char *subject)
+{
+    static const int badness[CS_VERDICTS] = {
+        [CS_VERDICT_PASS] = 1, [CS_VERDICT_UNDECIDED] = 2, [CS_VERDICT_FAIL] = 3};
+    const struct cs_polled_verdict *worst = NULL;
+    for (const struct cs_polled_verdict *it = judgement->list;
+         it < judgement->list + judgement->count; it++) {
+        if (it->is_target && strcmp(it->expect->subject, subject) == 0 &&
+            badness[it->verdict] > (worst == NULL ? 0 : badness[worst->verdict])) {
+            worst = it;
+        }
+    }
+    return worst;
+}
+
+static bool add_service(struct cs_arena *arena, struct cs_measurement *measurement,
+                        const struct cs_told *told, enum cs_polled_aspect aspect)
+{
+    const struct cs_poll_series *series = cs_polls_series(measurement->polls, told->id, aspect);
+    if (series != NULL) {
+        CS_APPEND(arena, measurement->services,
+                  measurement->n_services) = (struct cs_measured_service){
+            .series = series,
+            .downtime = cs_polled_downtime_of(measurement->polls, series, (struct cs_moment){0}),
+            .target = target_of(measurement->judgement, told->id)};
+    }
+    return series != NULL;
+}
+
+/* A role with SQL Server stands for its databases. */
+static void list_services(struct cs_arena *arena, struct cs_measurement *measurement)
+{
+    const struct cs_told *first = measurement->simulated->told;
+    const struct cs_told *end = first + measurement->simulated->n_told;
+    bool has_role = false;
+    for (const struct cs_told *it = first; it < end; it++) {
+        if (cs_is_part(it->id, CS_PT_CLIENT) &&
+            !add_service(arena, measurement, it, CS_POLLED_WORKS)) {
+            CS_APPEND(arena, measurement->unwatched, measurement->n_unwatched) = it->id;
+        }
+    }
+    for (const struct cs_told *it = first; it < end; it++) {
+        if (cs_is_part(it->id, CS_PT_GROUP)) {
+            has_role |= add_service(arena, measurement, it, CS_POLLED_SERVES);
+        }
+    }
+    for (const struct cs_told *it = first; it < end && !has_role; it++) {
+        if (cs_is_part(it->id, CS_PT_DATABASE)) {
+            (void)add_service(arena, measurement, it, CS_POLLED_WORKS);
+        }
+    }
+}
+
+/* ---- The simulation for comparison ---- */
+
+static cs_time middle(const struct cs_polled_step *step)
+{
+    return (step->at.earliest + step->at.latest) / 2;
+}
+
+/* The scenario with its steps when the tester performed them, until the record ends. A step that
+ * waits for the cluster waits for the simulated one. */
+static const struct cs_scenario *as_performed(struct cs_arena *arena, const struct cs_polls *polls,
+                                              const struct cs_scenario *scenario)
+{
+    struct cs_scenario *copy = CS_COPY_ARRAY(arena, scenario, 1);
+    struct cs_action_spec *actions = CS_COPY_ARRAY(arena, scenario->actions,
+                                                   (size_t)scenario->n_actions);
+    copy->actions = actions;
+    copy->n_expectations = 0;
+    copy->until = CS_FIRST_FAULT + polls->end;
+    for (struct cs_action_spec *it = actions; it < actions + scenario->n_actions; it++) {
+        const struct cs_polled_step *step = cs_polls_step(polls, it->id);
+        const struct cs_polled_step *before = it->when == CS_WHEN_AFTER
+                                                  ? cs_polls_step(polls, actions[it->after].id)
+                                                  : NULL;
+        if (step == NULL || it->when == CS_WHEN_AT) {
+            it->when = CS_WHEN_AT;
+            it->delay = step == NULL ? copy->until + CS_SECOND : CS_FIRST_FAULT + middle(step);
+        } else if (before != NULL && before < step) {
+            it->delay = middle(step) - middle(before);
+        }
+    }
+    return copy;
+}
+
+struct samples {
+    const struct cs_measurement *measurement;
+    cs_time *times;   /* [service][run] */
+    bool *lasts;      /* the same */
+    bool *recoveries; /* [series][run]: it stays down in the record, but not in this run */
+};
+
+static bool ends_well(const struct cs_outages *outages, const struct cs_poll_series *series)
+{
+    if (series->aspect == CS_POLLED_STATE) {
+        const struct cs_records states = cs_records_about(outages->story, CS_KIND_STATE,
+                                                          series->subject);
+        return states.count > 0 && cs_polled_is_good(states.list[states.count - 1]->to);
+    }
+    const struct cs_served *served = cs_served_used(cs_served_find(outages, series->subject));
+    return served != NULL &&
+           (served->n_outages == 0 || !served->outages[served->n_outages - 1].lasts);
+}
+
+static void take_run(void *context, size_t run, const struct cs_story *story,
+                     const struct cs_judgement *judgement)
+{
+    (void)judgement;
+    const struct samples *samples = context;
+    const struct cs_measurement *measurement = samples->measurement;
+    const struct cs_outages *outages = cs_outages_find(story);
+    for (size_t i = 0; i < measurement->n_services; i++) {
+        const struct cs_served *served = cs_served_used(
+            cs_served_find(outages, measurement->services[i].series->subject));
+        samples->times[i * measurement->runs + run] = served == NULL ? 0 : served->total;
+        samples->lasts[i * measurement->runs + run] = served != NULL &&
+                                                      !ends_well(outages,
+                                                                 measurement->services[i].series);
+    }
+    const struct cs_polls *polls = measurement->polls;
+    for (size_t i = 0; i < polls->n_series; i++) {
+        if (cs_polled_stays_down(polls, &polls->series[i]) &&
+            ends_well(outages, &polls->series[i])) {
+            samples->recoveries[i * measurement->runs + run] = true;
+        }
+    }
+}
+
+static size_t count_true(const bool *flags, size_t count)
+{
+    size_t sum = 0;
+    for (size_t i = 0; i < count; i++) {
+        sum += flags[i];
+    }
+    return sum;
+}
+
+static bool simulate(struct cs_arena *arena, struct cs_measurement *measurement,
+                     const struct cs_scenario *scenario, const struct cs_workers *workers)
+{
+    enum { TAILS = 20 }; /* one run in so many is left out at each end */
+    const size_t usual = (size_t)cs_runs_default(
+        cs_replication_records(measurement->simulated->trace));
+    const size_t runs = measurement->runs = usual < CS_RUNS_FEW ? CS_RUNS_FEW : usual;
+    const size_t n_series = measurement->polls->n_series;
+    struct samples samples = {measurement,
+                              CS_NEW_ARRAY(arena, cs_time, measurement->n_services * runs + 1),
+                              CS_NEW_ARRAY(arena, bool, measurement->n_services *runs + 1),
+                              CS_NEW_ARRAY(arena, bool, n_series *runs + 1)};
+    const struct cs_repetition repetition = {
+        .scenario = as_performed(arena, measurement->polls, scenario),
+        .options = {.seed = scenario->seed, .event_limit = CS_SIMULATOR_EVENTS},
+        .count = runs,
+        .take = take_run,
+        .context = &samples};
+    if (cs_repeat(workers, &repetition).taken < runs) {
+        return false;
+    }
+    for (size_t i = 0; i < measurement->n_services; i++) {
+        cs_time *times = samples.times + i * runs;
+        qsort(times, runs, sizeof *times, cs_compare_times);
+        const size_t lasting = count_true(samples.lasts + i * runs, runs);
+        measurement->services[i].simulated = (struct cs_bounds){
+            times[runs / TAILS],
+            lasting > runs / TAILS ? CS_NEVER : times[runs - 1 - runs / TAILS]};
+    }
+    bool *recovers = CS_NEW_ARRAY(arena, bool, n_series + 1);
+    for (size_t i = 0; i < n_series; i++) {
+        recovers[i] = count_true(samples.recoveries + i * runs, runs) == runs;
+    }
+    cs_surprises_add(arena, measurement, recovers);
+    return true;
+}
+
+struct cs_measurement *cs_measure(struct cs_arena *arena, const struct cs_polls *polls,
+                                  const struct cs_scenario *scenario, bool is_watched_only,
+                                  const struct cs_workers *workers)
+{
+    CS_ASSERT(cs_foreign_step(polls, scenario) == NULL);
+    cs_models_prepare();
+    const struct cs_design *design = scenario->design;
+    struct cs_measurement *measurement = CS_NEW(arena, struct cs_measurement);
+    *measurement = (struct cs_measurement){
+        .title = scenario->title,
+        .design_title = design->title != NULL ? design->title : design->name,
+        .polls = polls,
+        .simulated = cs_variant_story(arena, &(struct cs_variant){.scenario = scenario})};
+    const struct cs_trace *trace = measurement->simulated->trace;
+    const struct cs_polled_request request = {polls, trace, cs_oracle_judge(arena, trace),
+                                              is_watched_only};
+    measurement->judgement = cs_polled_judge(arena, &request);
+    list_services(arena, measurement);
+    cs_polled_durations_find(arena, design, measurement);
+    return simulate(arena, measurement, scenario, workers) ? measurement : NULL;
+}

@@ -1,0 +1,42 @@
+/* study/drill/measure.h: from the record of a drill to verdicts and measured durations. */
+#ifndef CS_STUDY_DRILL_MEASURE_H
+#define CS_STUDY_DRILL_MEASURE_H
+
+#include "scenarios/src/reader/source.h"
+#include "study/batch.h"
+#include "study/drill/result.h"
+
+/* The first step of the polls that the scenario lacks; NULL. Only polls without one can be
+ * measured. */
+const struct cs_polled_step *cs_foreign_step(const struct cs_polls *polls,
+                                             const struct cs_scenario *scenario);
+
+/* `scenario` is that of the polls. The result is the arena's and refers to both; its `file` is
+ * NULL. NULL if the user interrupted the simulation. */
+struct cs_measurement *cs_measure(struct cs_arena *arena, const struct cs_polls *polls,
+                                  const struct cs_scenario *scenario, bool is_watched_only,
+                                  const struct cs_workers *workers);
+
+/* ---- surprises.c ---- */
+
+/* Whether the subject began in a good state, and a complete record ends with it in another. */
+bool cs_polled_stays_down(const struct cs_polls *polls, const struct cs_poll_series *series);
+
+/* Adds to the judgement of a measurement that has its simulated ranges. `recovers`, by series: it
+ * stays down, but not in the simulation. */
+void cs_surprises_add(struct cs_arena *arena, struct cs_measurement *measurement,
+                      const bool *recovers);
+
+/* ---- durations.c ---- */
+
+/* Fills the `durations` of a measurement that has its polls. */
+void cs_polled_durations_find(struct cs_arena *arena, const struct cs_design *design,
+                              struct cs_measurement *measurement);
+
+/* Adds the source's design, which must load, with the durations of these measurements. Each ranges
+ * from the least to the most that was seen. Returns how many members that sets. */
+size_t cs_polled_durations_save(const struct cs_source *source,
+                                const struct cs_measurement *const *measurements, size_t count,
+                                struct cs_text *out);
+
+#endif

@@ -1,0 +1,269 @@
+/* tests/cli/drill_test.c: `drill`, and `judge` on the record of one. */
+#include <criterion/criterion.h>
+
+#include "tests/cli/support.h"
+
+#define RECORD CS_SOURCE_DIR "/docs/example-drill/record.jsonl"
+#define DESIGN "@ init design d.json --force --template guide >log; "
+
+/* `drill` on a scenario of the guide's design with these actions, in which ' stands for ". */
+static const char *drill(const char *actions, const char *options)
+{
+    return formatted(DESIGN "printf '%%s' \"{'design':'d.json','until':'1h',\n'actions':[%s]}\" | "
+                            "tr \\' '\"' >s.json; @ drill s.json %s",
+                     actions, options);
+}
+
+#define KILL "{'at':'10m','do':'KillService','resource':'Milestone XProtect Management Server'"
+
+Test(drill, needs_a_laboratory_for_what_the_acceptance_plan_would_not_allow)
+{
+    static const char *const rows[][2] = {
+        {"{'at':'10m','do':'PowerLoss','node':'N1'}", "No acceptance plan has PowerLoss"},
+        {"{'at':'10m','do':'KillService','resource':'SQL Server'}", "SQL Server can hold data"},
+        {"{'at':'10m','do':'Stop-ClusterNode','node':'N1'}", "SQL Server can hold data"},
+        {"{'at':'10m','do':'PullCable','node':'N2','network':'iSCSI'}", "has no such test"},
+        {"{'at':'10m','do':'Restart-Computer','computer':'REC2'}", "has no such test"},
+        {"{'at':'10m','do':'Stop-ClusterGroup','group':'Cluster Group'}", "can cost the quorum"},
+        {KILL ",'times':6,'every':'8m'}", "exceeds a failover or quarantine limit"},
+        {"{'at':'9m','do':'Stop-ClusterNode','node':'N2'}," KILL "}", "recovered from step 1"}};
+    for (size_t i = 0; i < CS_LEN(rows); i++) {
+        expect_says(drill(rows[i][0], ""), 2, "s.json:2:", rows[i][1]);
+        expect_status("test -e drill.ps1", 1);
+        expect_has(drill(rows[i][0], "--laboratory -o -"), 0, "@{ # ONLY FOR A LABORATORY");
+    }
+}
+
+Test(drill, follows_the_roles_to_decide_whether_a_step_is_safe)
+{
+    expect_lacks(drill("{'at':'5m','do':'Move-ClusterGroup','group':'SQL Server','to':'N2'},"
+                       "{'at':'10m','do':'Restart-Computer','node':'N1'}",
+                       "-o -"),
+                 0, "After = 1; DelayMs = 300000", "Suspend-ClusterNode", "@{ #");
+}
+
+Test(drill, drains_a_node_with_data_before_its_restart_unless_that_is_unsafe_too)
+{
+    static const char restart[] = "{'at':'10m','do':'Restart-Computer','node':'N1'}";
+    expect_has(drill(restart, "-o -"), 0, "Suspend-ClusterNode -Name ''N1'' -Drain -Wait");
+    expect_lacks(drill(restart, "-o - --laboratory"), 0, "@{ # ONLY", "Suspend-ClusterNode");
+    expect_says(drill(restart, "--set Cluster.DrainOnShutdown=0"), 2, "can hold data");
+    expect_says(
+        drill(restart, "--set 'NotSimulated=[{\"Name\":\"VM\",\"Type\":\"Virtual Machine\"}]'"), 2,
+        "not known to be safe for VM");
+}
+
+Test(drill, refuses_what_nobody_can_perform_with_its_place)
+{
+    static const char *const rows[][2] = {
+        {"{'at':'20m','do':'CorruptVolume','disk':'Data'}", "no way to perform CorruptVolume"},
+        {"{'at':'20m','do':'Start-ClusterNode','node':'N1','forceQuorum':true}", "by force"},
+        {"{'when':{'client':'Logging','is':'working'},'do':'PowerOn','node':'N1'}",
+         "No probe of a drill shows when client/Logging is working"},
+        {"{'when':{'node':'N2','is':'Down'},'do':'PowerOn','node':'N2'}", "The simulation ends"}};
+    for (size_t i = 0; i < CS_LEN(rows); i++) {
+        expect_says(drill(formatted(KILL "},\n%s", rows[i][0]), "--laboratory"), 2,
+                    "s.json:3:1: $.actions[1]: ", rows[i][1]);
+    }
+}
+
+Test(drill, asks_sql_server_under_the_name_that_follows_it)
+{
+    static const char *const rows[][2] = {{"sql", "SqlServer = 'SQL'"},
+                                          {"sql --sql availability-group", "SqlServer = 'SQL'"},
+                                          {"failover-pair", "SqlServer = 'VMS'"}};
+    for (size_t i = 0; i < CS_LEN(rows); i++) {
+        expect_has(formatted("@ init design d.json --force --template %s >log; echo '{\"design\": "
+                             "\"d.json\", \"until\": \"1m\"}' >s.json; @ drill s.json -o -",
+                             rows[i][0]),
+                   0, rows[i][1]);
+    }
+}
+
+Test(drill, says_which_limits_it_uses)
+{
+    expect_has(drill(KILL ",'times':2,'every':'8m'}", "--width 200"), 0,
+               "uses 1 of the 2 failovers that Management Server is allowed in 6 h",
+               "uses up the limit of restarts for Milestone XProtect Management Server");
+}
+
+Test(drill, warns_if_a_healthy_cluster_would_fail_it)
+{
+    static const char write[] = "@ drill " CS_SOURCE_DIR "/scenarios/xprotect/xp-node-restart.json";
+    expect_lacks(write, 0, "Wrote drill.ps1", "does not pass");
+    expect_has(drill(KILL "}", "--set 'expect=[{\"client\":\"Log "
+                               "in\",\"is\":\"working\",\"atEnd\":true}]' --set until=601s"),
+               0, "does not pass in the simulation");
+}
+
+Test(drill, is_named_by_a_test_plan_that_leaves_out_the_actions_of_a_scenario)
+{
+    expect_status(drill(KILL "}", ""), 0);
+    expect_has("@ assess s.json --years 2 --test-plan p.md --width 300", 0,
+               "does not have the actions of this scenario");
+}
+
+/* ---- Records ---- */
+
+Test(drill_record, fails_for_a_slow_start_and_gives_the_design_that_has_it)
+{
+    expect_has("@ judge " RECORD " --junit j.xml --report r.md --save-design m.json --width 300", 1,
+               "FAILED: 2 of ", "Not met: Log in is unavailable for at most 3 min 30 s",
+               "That is longer than in the simulation");
+    expect_has("xmllint j.xml", 0, "<failure type=\"expectation\" message=\"Log in is unavailable");
+    expect_that("cat r.md", .has = {"Simulated (90 %)", "This record is constructed", "Step 1: N1"},
+                .lacks = {"Simulation result", "Recording continues"});
+    expect_is("jq -r '.XProtect.Components[0].StartTime.provenance' m.json", 0, "measured\n");
+    expect_has("(head -n 1 " RECORD "; sed -n 2p " RECORD " | jq -c --slurpfile d m.json "
+               "'.design = $d[0]'; tail -n +3 " RECORD ") | @ judge - --width 300",
+               1, "That agrees with the simulation");
+}
+
+/* The record with other members in its scenario. */
+static const char *changed(const char *filter, const char *options)
+{
+    return formatted("(head -n 1 " RECORD "; sed -n 2p " RECORD " | jq -c '%s'; tail -n +3 " RECORD
+                     ") >r.jsonl; @ judge r.jsonl --width 300 %s",
+                     filter, options);
+}
+
+Test(drill_record, passes_only_if_it_has_decided_all_that_it_must)
+{
+    static const char lenient[] = ".expect[2].outage.atMost = \"9m\" | del(.expect[6])";
+    expect_has(changed(lenient, ""), 4, "UNDECIDED", "because no probe watches");
+    expect_has(changed(lenient, "--watched-only"), 0, "PASSED", "are left out");
+    expect_has("head -n -1 r.jsonl | @ judge - --watched-only", 4, "stopped before its end");
+    expect_has(
+        changed("del(.design.Targets) | .expect = [{rule: \"SAFE-OWNER\", verdict: \"pass\"}]",
+                "--watched-only"),
+        4, "No expectation could be decided");
+}
+
+Test(drill_record, is_judged_by_targets_and_by_times_since_the_real_step)
+{
+    expect_has(changed(".expect = [] | .design.Targets.\"Log in\".LongestOutage = \"1m\"", ""), 1,
+               "The target of 1 min is missed.");
+    expect_has(changed(".expect = [{target: \"Log in\", is: \"missed\"}] | "
+                       ".design.Targets.\"Log in\".LongestOutage = \"1m\"",
+                       ""),
+               0, "PASSED");
+    expect_has(changed(".expect = [{client: \"Log in\", is: \"working\", at: \"12m\"}, "
+                       "{client: \"Log in\", is: \"working\", at: \"15m\"}]",
+                       ""),
+               1, "1 of the 3 expectations", "Not met: Log in is available 2 min after step 1");
+}
+
+/* The record with nothing but a lenient expectation, and with its polls passed through jq. */
+static const char *polled(const char *filter, const char *options)
+{
+    return formatted("(head -n 1 " RECORD "; sed -n 2p " RECORD " | jq -c '.expect = [{client: "
+                     "\"Log in\", outage: {atMost: \"9m\"}}]'; tail -n +3 " RECORD
+                     " | jq -c '%s') >r.jsonl; @ judge r.jsonl --width 300 %s",
+                     filter, options);
+}
+
+Test(drill_record, fails_if_something_stays_down_that_recovers_in_the_simulation)
+{
+    static const char *const rows[][2] = {
+        {".states.\"node/N1\" = \"Down\"",
+         "N1 is Up at the end, as in the simulation. It was Down."},
+        {".states.\"resource/SQL Server Agent\" = \"Failed on N2\"", "It was Failed on N2."}};
+    expect_has(polled(".", ""), 0, "PASSED");
+    for (size_t i = 0; i < CS_LEN(rows); i++) {
+        expect_has(
+            polled(formatted("if .states and .from_ms > 60000 then %s else . end", rows[i][0]), ""),
+            1, "FAILED: 1 of ", rows[i][1]);
+    }
+    expect_has(polled("if .probe == \"Events\" and .from_ms > 350000 then .works = "
+                      "{\"client/Events and alarms\": false} else . end",
+                      ""),
+               1, "Events and alarms is available at the end",
+               "Events and alarms were still unavailable when the drill ended.");
+}
+
+Test(drill_record, does_not_pass_if_its_steps_had_no_effect)
+{
+    expect_has(polled("if .probe and .from_ms > 2000 then {probe, from_ms, to_ms} else . end", ""),
+               4, "No poll shows any change", "In the simulation, log-in is unavailable for ");
+}
+
+Test(drill_record, shows_the_longest_outage_beside_a_target_that_their_total_exceeds)
+{
+    expect_has(polled("if .probe == \"LogIn\" and .from_ms > 270000 then .works = "
+                      "{\"client/Log in\": (.from_ms > 350000)} else . end",
+                      ""),
+               0, "unavailable twice, for 5 min ",
+               "longest single outage, which lasted 3 min 58 s");
+}
+
+Test(drill_record, says_that_it_has_no_polls)
+{
+    expect_that("head -n 2 " RECORD " | @ judge -; echo status $?",
+                .has = {"The record has no polls.", "status 4"}, .lacks = {"no probe watches"});
+}
+
+Test(drill_record, that_is_damaged_is_an_error_beside_the_others_in_junit)
+{
+    expect_says("sed '40s/.$//' " RECORD " >r.jsonl; @ judge r.jsonl " RECORD " --junit j.xml", 2,
+                "r.jsonl:40: the record is damaged");
+    expect_has("xmllint j.xml", 0, "<error type=\"mistake\" message=\"r.jsonl:40: ", "<failure ");
+}
+
+Test(drill_record, is_judged_as_far_as_it_goes_wherever_it_is_cut)
+{
+    expect_is("for n in $(seq $(head -n 2 " RECORD " | wc -c) 4111 $(($(wc -c <" RECORD
+              ") - 9))); do "
+              "head -c $n " RECORD " | @ judge - --quiet >o; echo $?; done | uniq",
+              0, "4\n1\n");
+    expect_has("head -n 90 " RECORD " | @ judge - --json | jq -c '.services[0].simulated'", 0,
+               "\"most_us\":null");
+}
+
+Test(drill_record, opens_as_windows_saves_it)
+{
+    expect_has("(printf '\\377\\376'; sed 's/$/\\r/' " RECORD " | iconv -t UTF-16LE) | @ judge -",
+               1, "FAILED: 2 of ");
+}
+
+Test(drill_record, names_the_line_that_is_damaged)
+{
+    static const char *const rows[][2] = {
+        {"40s/.$//", "r.jsonl:40: the record is damaged"},
+        {"40s/to_ms/to_s/", "r.jsonl:40: found the unknown member \"to_s\", expected \"to_ms\""},
+        {"40s/\"from_ms\":[0-9]*/\"from_ms\":1/", "r.jsonl:40: this poll begins before"},
+        {"1s/\"drill\":1/\"drill\":2/", "r.jsonl:1: expected a record of version 1"},
+        {"2s/\"until\"/\"untill\"/", "r.jsonl:2:"},
+        {"s/\"step\":\"fault\"/\"step\":\"x\"/", "found the step \"x\""},
+        {"$p", "found a line after the end"}};
+    for (size_t i = 0; i < CS_LEN(rows); i++) {
+        expect_says(
+            formatted("sed '%s' " RECORD " >r.jsonl; @ judge r.jsonl --report r.md", rows[i][0]), 2,
+            rows[i][1]);
+    }
+    expect_status("test -e r.md", 1);
+}
+
+Test(drill_record, several_give_the_report_of_a_suite)
+{
+    expect_status(changed(".title = \"Second\" | .expect = []", "--quiet"), 0);
+    expect_that("@ judge r.jsonl " RECORD
+                " --report r.md --junit j.xml >o; echo status $?; cat r.md",
+                .has = {"status 1", "1 of 2 tests did not meet", "# Test 1: Second",
+                        "# Test 2: Node restart"});
+    expect_is("xmllint --xpath 'count(//testcase)' j.xml", 0, "2\n");
+    expect_says("cp r.jsonl s.jsonl; @ judge r.jsonl s.jsonl", 2, "records of the same drill");
+    expect_says("sed -i 's/Data Disk/Other Disk/g' s.jsonl; "
+                "@ judge r.jsonl s.jsonl --save-design m.json",
+                2, "is of one cluster");
+}
+
+Test(drill_record, is_never_overwritten_and_neither_is_a_design)
+{
+    expect_says(DESIGN "cp d.json old; @ judge " RECORD " --save-design d.json --report r.md", 2,
+                "d.json already exists");
+    expect_says("cp " RECORD " r.jsonl; @ run " SCENARIO " --trace r.jsonl", 2,
+                "would overwrite the record of a drill");
+    expect_status("cmp d.json old && cmp r.jsonl " RECORD " && test ! -e r.md", 0);
+    expect_says("@ judge " TRACE " --junit j.xml", 2, "--junit is only for the record of a drill");
+    expect_says("@ run r.jsonl", 2, "This is the record of a drill");
+}
