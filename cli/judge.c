@@ -87,8 +87,8 @@ static const char *const examples[] = {
     "Evaluate a saved trace",
     "clustersim run a.json --trace - | clustersim judge -",
     "The same through a pipe",
-    "clustersim judge record.jsonl --report measured.pdf --save-design measured.json",
-    "Evaluate a drill on a real cluster, and keep what it has measured",
+    "clustersim judge record.jsonl --watched-only --report measured.pdf",
+    "Evaluate a drill on a real cluster by what its probes have watched",
     NULL,
 };
 

@@ -430,7 +430,8 @@ static void finish(const struct reader *reader)
         polls->steps[polls->n_steps - 1].at.latest = polls->end;
         polls->is_complete = false;
     }
-    for (struct asked *it = reader->asked; it < reader->asked + reader->n_asked; it++) {
+    for (size_t k = 0; k < reader->n_asked; k++) {
+        struct asked *it = &reader->asked[k];
         const bool reaches_end = it->has_answered &&
                                  polls->end - it->last.latest <= LONGEST_PAUSE * polls->interval;
         if (reaches_end && polls->is_complete) {

@@ -36,7 +36,8 @@ struct cs_periods cs_periods_of(struct cs_arena *arena, const struct cs_poll_ser
 
 bool cs_periods_cover(struct cs_periods periods, bool holds, cs_time from, cs_time to)
 {
-    for (const struct cs_period *it = periods.list; it < periods.list + periods.count; it++) {
+    for (size_t k = 0; k < periods.count; k++) {
+        const struct cs_period *it = &periods.list[k];
         if (it->holds == holds && it->first.latest <= from && it->last.earliest >= to) {
             return true;
         }
@@ -46,7 +47,8 @@ bool cs_periods_cover(struct cs_periods periods, bool holds, cs_time from, cs_ti
 
 bool cs_periods_touch(struct cs_periods periods, bool holds, cs_time from, cs_time to)
 {
-    for (const struct cs_period *it = periods.list; it < periods.list + periods.count; it++) {
+    for (size_t k = 0; k < periods.count; k++) {
+        const struct cs_period *it = &periods.list[k];
         if (it->holds == holds && from <= to && it->first.latest <= to &&
             it->last.earliest >= from) {
             return true;
@@ -104,7 +106,8 @@ struct cs_bounds cs_polled_failovers(const struct cs_polls *polls,
     struct cs_bounds count = {0, 0};
     bool is_known = polls->is_complete && series->reaches_end;
     const struct cs_poll_stretch *owned = NULL; /* the last one with an owner */
-    for (const struct cs_poll_stretch *it = series->list; it < series->list + series->count; it++) {
+    for (size_t k = 0; k < series->count; k++) {
+        const struct cs_poll_stretch *it = &series->list[k];
         const bool may_count = it->first.latest >= start.earliest;
         is_known = is_known && !(it->follows_gap && may_count);
         if (it->owner != NULL && owned != NULL && !cs_same_text(it->owner, owned->owner)) {

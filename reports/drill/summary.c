@@ -323,8 +323,8 @@ void cs_drill_certainty(struct cs_document *document, const struct cs_measuremen
                                    {"count", cs_doc_number(document, measurement->runs)}));
     }
     cs_doc_text(document, CS_INK_PLAIN, cs_text_keep(arena, &text));
-    for (const struct cs_poll_probe *it = polls->probes; it < polls->probes + polls->n_probes;
-         it++) {
+    for (size_t k = 0; k < polls->n_probes; k++) {
+        const struct cs_poll_probe *it = &polls->probes[k];
         if (it->unknown > 0) {
             cs_doc_text(document, CS_INK_DOUBT,
                         SAY(document, CS_T_DRILL_PROBE_FAILED, {"name", it->name},

@@ -50,8 +50,8 @@ static void find_lanes(const struct picture *picture, struct lanes *all)
         add_lane(all, cs_drill_name(document, it->series),
                  (struct lane){it->series, cs_drill_figure(document, it)});
     }
-    for (const struct cs_poll_series *it = polls->series; it < polls->series + polls->n_series;
-         it++) {
+    for (size_t k = 0; k < polls->n_series; k++) {
+        const struct cs_poll_series *it = &polls->series[k];
         if (!cs_drill_is_shown(measurement, it, false)) {
             continue;
         }

@@ -105,7 +105,8 @@ static const struct cs_scenario *as_performed(struct cs_arena *arena, const stru
     copy->actions = actions;
     copy->n_expectations = 0;
     copy->until = CS_FIRST_FAULT + polls->end;
-    for (struct cs_action_spec *it = actions; it < actions + scenario->n_actions; it++) {
+    for (int k = 0; k < scenario->n_actions; k++) {
+        struct cs_action_spec *it = &actions[k];
         const struct cs_polled_step *step = cs_polls_step(polls, it->id);
         const struct cs_polled_step *before = it->when == CS_WHEN_AFTER
                                                   ? cs_polls_step(polls, actions[it->after].id)

@@ -78,8 +78,8 @@ static void find_sql(const struct cs_planner *planner, struct cs_drill_probes *p
         probes->sql_role = planner->watches[cs_watch_of_group(planner, role)].id;
         probes->is_instance = sql->n_groups == 0;
     }
-    for (const struct cs_database *it = sql->databases; it < sql->databases + sql->n_databases;
-         it++) {
+    for (int k = 0; k < sql->n_databases; k++) {
+        const struct cs_database *it = &sql->databases[k];
         const bool is_elsewhere = it->group != CS_NONE && sql->groups[it->group].listener != name;
         if (!it->is_system && !it->is_tempdb && !is_elsewhere) {
             CS_APPEND(planner->arena, probes->databases, probes->n_databases) = it->name;

@@ -8,8 +8,8 @@ const struct cs_drill *cs_planned_test(const struct cs_planner *planner,
 {
     const char *name = cs_step_part(planner->design, action);
     const char *machine = cs_step_machine(planner->design, action);
-    for (const struct cs_drill *it = planner->drills; it < planner->drills + planner->n_drills;
-         it++) {
+    for (size_t k = 0; k < planner->n_drills; k++) {
+        const struct cs_drill *it = &planner->drills[k];
         const bool is_same_part = name[0] == '\0' || strcmp(it->name, name) == 0;
         const bool is_same_computer = action->computer == CS_NONE || strcmp(it->node, machine) == 0;
         if (cs_drill_verb(it) == action->verb && is_same_part && is_same_computer &&

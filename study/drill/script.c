@@ -92,8 +92,8 @@ static void put_parts(const struct writer *to, const struct cs_drill_plan *plan)
     const struct cs_design *design = plan->scenario->design;
     const struct cs_drill_probes *probes = &plan->probes;
     cs_text_puts(to->out, "    Parts = @(\n");
-    for (const struct cs_polled_part *it = probes->parts; it < probes->parts + probes->n_parts;
-         it++) {
+    for (size_t k = 0; k < probes->n_parts; k++) {
+        const struct cs_polled_part *it = &probes->parts[k];
         cs_text_printf(to->out, "        @{ Needed = $%s", it->is_needed ? "true" : "false");
         put_member(to, "Id", it->id);
         put_member(to, "Name", it->name);

@@ -57,8 +57,8 @@ static void add_unrecovered(struct cs_arena *arena, struct cs_polled_judgement *
 
 static bool has_any_change(const struct cs_polls *polls)
 {
-    for (const struct cs_poll_series *it = polls->series; it < polls->series + polls->n_series;
-         it++) {
+    for (size_t k = 0; k < polls->n_series; k++) {
+        const struct cs_poll_series *it = &polls->series[k];
         for (size_t i = 1; i < it->count; i++) {
             if (!cs_same_text(it->list[i].value, it->list[0].value) ||
                 !cs_same_text(it->list[i].owner, it->list[0].owner)) {

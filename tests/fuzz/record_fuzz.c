@@ -9,8 +9,8 @@
 
 static void check_order(const struct cs_polls *polls)
 {
-    for (const struct cs_poll_series *it = polls->series; it < polls->series + polls->n_series;
-         it++) {
+    for (size_t k = 0; k < polls->n_series; k++) {
+        const struct cs_poll_series *it = &polls->series[k];
         CS_ASSERT(it->count > 0);
         for (size_t i = 0; i < it->count; i++) {
             CS_ASSERT(it->list[i].first.latest <= it->list[i].last.latest);

@@ -18,8 +18,8 @@ static const char *truth_of(struct cs_arena *arena, const struct cs_outages *out
     if (series->aspect != CS_POLLED_STATE) {
         const struct cs_served *served = cs_served_find(outages, series->subject);
         served = series->aspect == CS_POLLED_SERVES ? cs_served_used(served) : served;
-        for (const struct cs_outage *it = served->outages; it < served->outages + served->n_outages;
-             it++) {
+        for (size_t k = 0; k < served->n_outages; k++) {
+            const struct cs_outage *it = &served->outages[k];
             if (it->from <= time && (time < it->to || it->lasts)) {
                 return "false";
             }

@@ -26,8 +26,8 @@ static const char fixtures[] =
     "cd given && ln -s ../scenarios . && "
     "@ init design plan.json --nodes Cluster1,Node1 --template xprotect && "
     "@ init design small.json --witness file-share && "
-    "mkdir docs && cp -R " CS_SOURCE_DIR
-    "/docs/example-* docs && cp docs/example-drill/record.jsonl . && "
+    "mkdir docs && cp -R " CS_SOURCE_DIR "/docs/example-* docs && "
+    "sed -E 's/(atMost.: ?.)[0-9ms]+/\\19m/g' docs/example-drill/record.jsonl >record.jsonl && "
     "ln -s docs/example-export export && cp " CS_SOURCE_DIR "/docs/recorders.csv . && "
     "cp plan.json design.json && cp plan.json cluster.json && "
     "cp scenarios/designs/xprotect-standalone.json standalone.json && "
@@ -41,7 +41,7 @@ static const char *const changes[][2] = {
     {"--random [0-9]+", "--random 5"},
     {"--pace [0-9]+", "--pace 1000000"},
     /* What doesn't end, asks questions, or needs more than the program. */
-    {" --watch", ""},
+    {" --watch( |$)", " "},
     {"^clustersim (page|init)$", "clustersim version"},
     {"\\| man .*", ""},
 };
