@@ -306,16 +306,9 @@ static int measure_all(struct session *session, struct cs_text *first)
         status = status == CS_EXIT_HELD ? measure(session, i, i == 0 ? first : &other) : status;
         cs_text_free(i == 0 ? first : &other);
         if (status != CS_EXIT_HELD) {
-            struct cs_problem *problem = CS_NEW(args->arena, struct cs_problem);
-            *problem = (struct cs_problem){
-                .kind = status == CS_EXIT_USAGE ? "mistake" : "file",
-                .sentence = cs_arena_printf(args->arena, "%s", cs_messages_said())};
-            session->cases[i] = (struct cs_suite_case){.name = args->operands[i],
-                                                       .file = args->operands[i],
-                                                       .outcome = CS_OUTCOME_ERROR,
-                                                       .exit_status = status,
-                                                       .problems = problem,
-                                                       .n_problems = 1};
+            session->cases[i] = cs_output_error_case(args->arena, args->operands[i],
+                                                     cs_messages_said(), status);
+            session->cases[i].file = args->operands[i];
         }
         worst = status == CS_EXIT_INTERRUPTED ? status : cs_worse(worst, status);
     }

@@ -100,16 +100,23 @@ static void replace_stale(const char *file, bool (*is_own)(const char *text),
     }
 }
 
+struct cs_suite_case cs_output_error_case(struct cs_arena *arena, const char *name,
+                                          const char *error, int status)
+{
+    struct cs_problem *problem = CS_NEW(arena, struct cs_problem);
+    *problem = (struct cs_problem){.kind = status == CS_EXIT_USAGE ? "mistake" : "file",
+                                   .sentence = cs_arena_strdup(arena, error)};
+    return (struct cs_suite_case){.name = name,
+                                  .outcome = CS_OUTCOME_ERROR,
+                                  .exit_status = status,
+                                  .problems = problem,
+                                  .n_problems = 1};
+}
+
 void cs_output_replace_stale(const struct cs_args *args, const char *error, int status)
 {
-    const struct cs_problem problem = {.kind = status == CS_EXIT_USAGE ? "mistake" : "file",
-                                       .sentence = error};
-    const struct cs_suite_case test = {
-        .name = cs_arena_printf(args->arena, "clustersim %s", args->command->name),
-        .outcome = CS_OUTCOME_ERROR,
-        .exit_status = status,
-        .problems = &problem,
-        .n_problems = 1};
+    const char *name = cs_arena_printf(args->arena, "clustersim %s", args->command->name);
+    const struct cs_suite_case test = cs_output_error_case(args->arena, name, error, status);
     struct cs_suite suite = {.cases = &test, .count = 1, .found = 1, .exit_status = status};
     cs_suite_count(&suite);
     replace_stale(cs_args_value(args, "junit"), cs_suite_is_own_junit, cs_suite_junit, &suite);

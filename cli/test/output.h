@@ -23,6 +23,10 @@ int cs_output_print(const char *file, cs_suite_format *format, const struct cs_s
  * status, after a message. */
 int cs_output_summary(const struct cs_suite *suite);
 
+/* A test case that could not run. It refers to `name`, and has a copy of `error` in the arena. */
+struct cs_suite_case cs_output_error_case(struct cs_arena *arena, const char *name,
+                                          const char *error, int status);
+
 /* After a `test` that could not run: replaces the JUnit and TAP files of an earlier `test` with
  * ones that report the error, because build servers would read the earlier result. */
 void cs_output_replace_stale(const struct cs_args *args, const char *error, int status);
