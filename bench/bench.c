@@ -469,12 +469,14 @@ int main(int argc, char **argv)
     if (argc == 2 + tiny && strcmp(argv[1], "--import") == 0) {
         return cs_bench_import(tiny) ? 0 : 1;
     }
+    if (argc == 2 + tiny && strcmp(argv[1], "--records") == 0) {
+        return cs_bench_records(tiny) ? 0 : 1;
+    }
     if (argc > 1 + tiny) {
-        (void)fprintf(stderr,
-                      "usage: clustersim-bench [--estimators|--growth|--import|--weak-points] "
-                      "[--tiny]\n"
-                      "       clustersim-bench --sizes [OTHER_PROGRAM] [--tiny]\n"
-                      "       clustersim-bench --input servers|nodes|moves SIZE\n");
+        (void)fprintf(stderr, "usage: clustersim-bench [--estimators|--growth|--import|--records|"
+                              "--weak-points] [--tiny]\n"
+                              "       clustersim-bench --sizes [OTHER_PROGRAM] [--tiny]\n"
+                              "       clustersim-bench --input servers|nodes|moves SIZE\n");
         return 2;
     }
     draw_increments();
@@ -483,6 +485,6 @@ int main(int argc, char **argv)
     bool good = cs_bench_models(tiny ? 3 : 50) && cs_bench_reports(tiny) &&
                 cs_bench_first_screen() && cs_bench_campaigns(tiny) && cs_bench_estimators(tiny) &&
                 cs_bench_parallel(tiny) && cs_bench_growth(tiny) && cs_bench_weak_points(tiny) &&
-                cs_bench_sizes(tiny, NULL) && cs_bench_import(tiny);
+                cs_bench_sizes(tiny, NULL) && cs_bench_import(tiny) && cs_bench_records(tiny);
     return good ? 0 : 1;
 }

@@ -1,6 +1,5 @@
 /* bench/import.c: what `import` needs for a large cluster log, beside iconv for as many bytes. */
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -105,15 +104,7 @@ static bool measure(const char *path, const struct log_kind *kind, size_t bytes,
                     struct cs_bench_cost *best)
 {
     const char *const arguments[] = {"import", path, NULL};
-    bool good = write_log(path, kind, bytes);
-    for (int i = 0; good && i < REPEATS; i++) {
-        struct cs_bench_cost cost;
-        good = cs_bench_measure("file", 0, arguments, &cost, NULL);
-        if (good && (i == 0 || cost.milliseconds < best->milliseconds)) {
-            *best = cost;
-        }
-    }
-    return good;
+    return write_log(path, kind, bytes) && cs_bench_best_of(REPEATS, arguments, best);
 }
 
 static double fastest_iconv(const char *path)
@@ -154,13 +145,8 @@ static bool print_table(const char *path, size_t bytes)
 bool cs_bench_import(bool tiny)
 {
     size_t bytes = tiny ? 100000 : 300000000;
-    const char *folder = getenv("TMPDIR");
-    char path[4096];
-    (void)snprintf(path, sizeof path, "%s/clustersim-bench-XXXXXX",
-                   folder == NULL ? "/tmp" : folder);
-    int file = mkstemp(path);
-    if (file < 0 || close(file) != 0) {
-        perror(path);
+    char path[CS_BENCH_PATH_BYTES];
+    if (!cs_bench_temporary(path)) {
         return false;
     }
     (void)printf("\nImport of a cluster log of %g MB (whole command, best of %d)\n",

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
+#include <unistd.h>
 #include <uv.h>
 
 #include "cli/system/os.h"
@@ -178,4 +179,30 @@ bool cs_bench_measure(const char *kind, unsigned size, const char *const *argume
     }
     cs_text_free(&printed);
     return good;
+}
+
+bool cs_bench_best_of(int repeats, const char *const *arguments, struct cs_bench_cost *best)
+{
+    bool good = true;
+    for (int i = 0; good && i < repeats; i++) {
+        struct cs_bench_cost cost;
+        good = cs_bench_measure("file", 0, arguments, &cost, NULL);
+        if (good && (i == 0 || cost.milliseconds < best->milliseconds)) {
+            *best = cost;
+        }
+    }
+    return good;
+}
+
+bool cs_bench_temporary(char path[static CS_BENCH_PATH_BYTES])
+{
+    const char *folder = getenv("TMPDIR");
+    (void)snprintf(path, CS_BENCH_PATH_BYTES, "%s/clustersim-bench-XXXXXX",
+                   folder == NULL ? "/tmp" : folder);
+    int file = mkstemp(path);
+    if (file < 0 || close(file) != 0) {
+        perror(path);
+        return false;
+    }
+    return true;
 }

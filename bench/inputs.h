@@ -26,6 +26,13 @@ struct cs_bench_cost {
 bool cs_bench_measure(const char *kind, unsigned size, const char *const *arguments,
                       struct cs_bench_cost *cost, struct cs_text *output);
 
+/* The cost of the fastest of some runs with the kind "file". False as cs_bench_measure. */
+bool cs_bench_best_of(int repeats, const char *const *arguments, struct cs_bench_cost *best);
+
+/* Creates an empty temporary file, which the caller removes. False after a message. */
+enum { CS_BENCH_PATH_BYTES = 4096 };
+bool cs_bench_temporary(char path[static CS_BENCH_PATH_BYTES]);
+
 /* The other half of cs_bench_measure, `clustersim-bench --measure KIND SIZE ARGUMENTS`. It is a
  * process of its own, because the system knows only the largest memory of all children. */
 bool cs_bench_print_cost(const char *kind, unsigned size, const char *const *arguments);

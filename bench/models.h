@@ -51,6 +51,9 @@ bool cs_bench_sizes(bool tiny, const char *other);
 /* Prints the time and memory of import for large logs. False when it failed. */
 bool cs_bench_import(bool tiny);
 
+/* Prints the time and memory of judge for the record of a long drill. False when it failed. */
+bool cs_bench_records(bool tiny);
+
 /* Prints how the time and memory of commands grow with their input. False when it failed. */
 bool cs_bench_growth(bool tiny);
 

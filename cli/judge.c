@@ -27,10 +27,7 @@ static bool fits_a_trace(const struct cs_args *args)
         }
     }
     if (args->n_operands > 1) {
-        (void)cs_usage_error(args,
-                             "%s is not the record of a drill. Only records can be judged "
-                             "together",
-                             args->operands[0]);
+        (void)cs_judge_refuse_other(args, args->operands[0]);
     }
     return args->n_operands == 1;
 }

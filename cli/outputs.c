@@ -84,14 +84,17 @@ bool cs_output_is_golden(const char *path)
 struct sample {
     struct cs_import *import;
     size_t length;
+    bool is_drill_record;
 };
 
 static bool take_sample(void *argument, const char *bytes, size_t length)
 {
     enum { ENOUGH = 4 << 20 }; /* `import` looks no further for the beginning of a log */
     struct sample *sample = argument;
+    sample->is_drill_record = sample->length == 0 && cs_is_drill_record(bytes, length);
     sample->length += length;
-    return cs_import_feed(sample->import, bytes, length) && sample->length < ENOUGH;
+    return !sample->is_drill_record && cs_import_feed(sample->import, bytes, length) &&
+           sample->length < ENOUGH;
 }
 
 /* A report or a design may have a line that looks like titles, so these count only in a file that
@@ -108,21 +111,6 @@ static bool is_table(const char *path)
     return is_table;
 }
 
-static bool take_record_head(void *argument, const char *bytes, size_t length)
-{
-    *(bool *)argument = cs_is_drill_record(bytes, length);
-    return false;
-}
-
-static bool is_drill_record(const char *path)
-{
-    bool is_record = false;
-    struct cs_text why = {0};
-    (void)!cs_os_read_pieces(path, take_record_head, &is_record, &why);
-    cs_text_free(&why);
-    return is_record;
-}
-
 const char *cs_output_evidence(const char *path)
 {
     static const char *const names[] = {
@@ -134,11 +122,8 @@ const char *cs_output_evidence(const char *path)
     if (cs_os_type(path) != CS_OS_FILE) {
         return NULL;
     }
-    if (is_drill_record(path)) {
-        return "the record of a drill";
-    }
     struct cs_arena *arena = cs_arena_new(CS_ARENA_LIMIT);
-    struct sample sample = {cs_import_new(arena, &(struct cs_import_options){0}), 0};
+    struct sample sample = {.import = cs_import_new(arena, &(struct cs_import_options){0})};
     struct cs_text why = {0};
     cs_import_begin_file(sample.import, path);
     (void)!cs_os_read_pieces(path, take_sample, &sample, &why); /* unreadable: as if empty */
@@ -152,6 +137,9 @@ const char *cs_output_evidence(const char *path)
     }
     cs_text_free(&why);
     cs_arena_free(arena);
+    if (sample.is_drill_record) {
+        return "the record of a drill";
+    }
     return format == CS_FORMAT_OTHER && is_table(path) ? "a table of recording servers"
                                                        : names[format];
 }

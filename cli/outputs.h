@@ -64,8 +64,8 @@ bool cs_output_is_written(const char *path);
 /* Whether the file is a regular one of at most 64 MiB that begins with `head`. */
 bool cs_output_begins_with(const char *path, const char *head);
 
-/* What `import` takes the file for by its beginning, such as "a real cluster log"; NULL: nothing
- * that it reads. Such a file can't be made again, so not even --force replaces it. */
+/* What `import` or `judge` takes the file for by its beginning, such as "a real cluster log"; NULL:
+ * nothing from a real cluster. Such a file can't be made again, so not even --force replaces it. */
 const char *cs_output_evidence(const char *path);
 
 /* Whether the file is a golden file that clustersim has written. */

@@ -568,17 +568,21 @@ static void finish_target(struct cs_expects *expects, struct cs_expect *it)
     }
 }
 
-/* A target that is known to be missed: one of its limits must be, and none then fails the run. Its
- * subject may be a family of services, such as "client/Recording". */
+bool cs_expect_is_limit_of(enum cs_expect_form form, const struct cs_record *record,
+                           const struct cs_record *missed)
+{
+    const size_t length = strlen(missed->subject);
+    return (form == TARGET_OUTAGE || form == TARGET_LOSS) &&
+           strncmp(record->subject, missed->subject, length) == 0 &&
+           (record->subject[length] == '\0' || record->subject[length] == ',');
+}
+
+/* A target that is known to be missed: one of its limits must be, and none then fails the run. */
 static void finish_missed(struct cs_expects *expects, struct cs_expect *it)
 {
-    const size_t length = strlen(it->record->subject);
     bool is_missed = false, is_open = false;
     for (struct cs_expect *other = expects->all; other < expects->all + expects->count; other++) {
-        const char *subject = other->record->subject;
-        if ((other->form == TARGET_OUTAGE || other->form == TARGET_LOSS) &&
-            strncmp(subject, it->record->subject, length) == 0 &&
-            (subject[length] == '\0' || subject[length] == ',')) {
+        if (cs_expect_is_limit_of(other->form, other->record, it->record)) {
             other->verdict->fail_expected = other->verdict->verdict == CS_VERDICT_FAIL;
             is_missed |= other->verdict->fail_expected;
             is_open |= other->verdict->verdict == CS_VERDICT_UNDECIDED;

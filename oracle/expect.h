@@ -24,4 +24,7 @@ void cs_expects_settle(struct cs_expects *expects, cs_time next);
  * of rules that are expected. */
 void cs_expects_finish(struct cs_expects *expects, struct cs_judgement *judgement);
 
+/* Whether a subject in this state works: "Up", "Online", "working" and the like. */
+bool cs_expect_is_good(const char *state);
+
 #endif

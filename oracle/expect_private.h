@@ -119,8 +119,10 @@ static inline bool cs_expect_is_loss(const struct cs_expect *it)
     return it->form == TARGET_LOSS || it->form == LOSS_AT_MOST || it->form == LOSS_AT_LEAST;
 }
 
-/* Whether a subject in this state works. */
-bool cs_expect_is_good(const char *state);
+/* Whether a record of this form is a limit of the target that `missed` names. That may name a
+ * family of services, such as "client/Recording". */
+bool cs_expect_is_limit_of(enum cs_expect_form form, const struct cs_record *record,
+                           const struct cs_record *missed);
 
 /* Whether a role lacks the resource; whether something works; whether the expected state holds. */
 bool cs_expect_lacks(const struct cs_expects *expects, int resource);

@@ -72,6 +72,12 @@ static bool goes_with_others(const struct session *session, size_t place,
     return true;
 }
 
+int cs_judge_refuse_other(const struct cs_args *args, const char *name)
+{
+    return cs_usage_error(
+        args, "%s is not the record of a drill. Only records can be judged together", name);
+}
+
 static int measure(struct session *session, size_t place, const struct cs_text *bytes)
 {
     const struct cs_args *args = session->args;
@@ -79,10 +85,7 @@ static int measure(struct session *session, size_t place, const struct cs_text *
     const char *name = strcmp(path, "-") == 0 ? "standard input" : path;
     struct cs_trace_error error;
     if (bytes->length == 0 || !cs_is_drill_record(bytes->bytes, bytes->length)) {
-        return cs_usage_error(args,
-                              "%s is not the record of a drill. Only records can be judged "
-                              "together",
-                              name);
+        return cs_judge_refuse_other(args, name);
     }
     const struct cs_polls *polls = cs_drill_record_read(args->arena, bytes->bytes, bytes->length,
                                                         &error);

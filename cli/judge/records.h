@@ -8,4 +8,7 @@
  * writes the files that the options ask for. Returns the exit status. */
 int cs_judge_records(const struct cs_args *args, struct cs_text *first);
 
+/* Says that one of several files is not a record. Returns CS_EXIT_USAGE. */
+int cs_judge_refuse_other(const struct cs_args *args, const char *name);
+
 #endif

@@ -268,17 +268,13 @@ static void judge_one(const struct judge *judge, const struct cs_expect_verdict 
     }
 }
 
-/* As finish_missed in expect.c. */
+/* A target that is known to be missed: one of its limits must be, and none then fails the drill. */
 static void accept_miss(const struct cs_polled_judgement *all, struct cs_polled_verdict *miss)
 {
-    const size_t length = strlen(miss->expect->subject);
     bool is_missed = false, is_open = false;
     for (struct cs_polled_verdict *it = all->list; it < all->list + all->count; it++) {
-        const enum cs_expect_form form = cs_expect_form_named(it->expect->what);
-        const char *subject = it->expect->subject;
-        if ((form == TARGET_OUTAGE || form == TARGET_LOSS) &&
-            strncmp(subject, miss->expect->subject, length) == 0 &&
-            (subject[length] == '\0' || subject[length] == ',')) {
+        if (cs_expect_is_limit_of(cs_expect_form_named(it->expect->what), it->expect,
+                                  miss->expect)) {
             it->fail_expected = it->verdict == CS_VERDICT_FAIL;
             is_missed |= it->fail_expected;
             is_open |= it->verdict == CS_VERDICT_UNDECIDED;
@@ -306,11 +302,6 @@ static void list_actions(struct judge *judge)
             verb = it->what;
         }
     }
-}
-
-bool cs_polled_is_good(const char *value)
-{
-    return cs_expect_is_good(value);
 }
 
 void cs_polled_count(struct cs_polled_judgement *all, const struct cs_polls *polls)

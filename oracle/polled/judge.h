@@ -25,7 +25,4 @@ const struct cs_polled_judgement *cs_polled_judge(struct cs_arena *arena,
 /* Sets the counts and the exit status from the list. */
 void cs_polled_count(struct cs_polled_judgement *all, const struct cs_polls *polls);
 
-/* Whether a polled value is that of a healthy part: "Up", "Online", "working". */
-bool cs_polled_is_good(const char *value);
-
 #endif

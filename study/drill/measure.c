@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "oracle/expect.h"
 #include "oracle/polled/judge.h"
 #include "oracle/polled/periods.h"
 #include "outcome/index.h"
@@ -133,7 +134,7 @@ static bool ends_well(const struct cs_outages *outages, const struct cs_poll_ser
     if (series->aspect == CS_POLLED_STATE) {
         const struct cs_records states = cs_records_about(outages->story, CS_KIND_STATE,
                                                           series->subject);
-        return states.count > 0 && cs_polled_is_good(states.list[states.count - 1]->to);
+        return states.count > 0 && cs_expect_is_good(states.list[states.count - 1]->to);
     }
     const struct cs_served *served = cs_served_used(cs_served_find(outages, series->subject));
     return served != NULL &&

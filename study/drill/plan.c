@@ -9,6 +9,7 @@
 struct reading {
     struct cs_planner *planner;
     struct cs_drill_plan *plan;
+    const struct cs_polls *watched; /* the subjects of the plan's probes */
     int *owners;       /* by group */
     int64_t *counted;  /* by watch: towards its limit */
     bool *is_away;     /* by node: it is not Up */
@@ -41,7 +42,7 @@ static void await_state(const struct reading *it, struct cs_tester_step *step)
     step->until_owner = action->observed_owner == CS_NONE
                             ? NULL
                             : it->planner->design->nodes[action->observed_owner].name;
-    if (cs_polls_series(cs_probes_watched(arena, &it->plan->probes), step->until_subject,
+    if (cs_polls_series(it->watched, step->until_subject,
                         is_work ? CS_POLLED_WORKS : CS_POLLED_STATE) == NULL) {
         step->refusal = cs_arena_printf(arena,
                                         "No probe of a drill shows when %s is %s. Give this "
@@ -191,6 +192,7 @@ const struct cs_drill_plan *cs_drill_plan_make(struct cs_arena *arena,
     plan->probes = cs_probes_find(&planner, scenario, plan->simulated);
     struct reading it = {.planner = &planner,
                          .plan = plan,
+                         .watched = cs_probes_watched(arena, &plan->probes),
                          .owners = CS_COPY_ARRAY(arena, planner.home, (size_t)design->n_groups),
                          .counted = CS_NEW_ARRAY(arena, int64_t, (size_t)planner.n_watches + 1),
                          .is_away = CS_NEW_ARRAY(arena, bool, (size_t)design->n_nodes + 1),

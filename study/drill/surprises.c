@@ -1,5 +1,6 @@
 /* What a drill must not pass with, although its scenario may not ask: something stays down that
  * recovers in the simulation, or its steps have no effect. Each becomes a verdict. */
+#include "oracle/expect.h"
 #include "oracle/polled/judge.h"
 #include "study/drill/measure.h"
 
@@ -11,7 +12,7 @@ static const struct cs_poll_stretch *last_of(const struct cs_poll_series *series
 bool cs_polled_stays_down(const struct cs_polls *polls, const struct cs_poll_series *series)
 {
     return polls->is_complete && series->count > 0 && series->reaches_end &&
-           cs_polled_is_good(series->list[0].value) && !cs_polled_is_good(last_of(series)->value);
+           cs_expect_is_good(series->list[0].value) && !cs_expect_is_good(last_of(series)->value);
 }
 
 /* A role that is down stands for those of its resources that have not failed themselves. */

@@ -33,7 +33,7 @@ Test(replace, a_file_keeps_its_permissions)
 Test(replace, a_file_is_overwritten_where_no_other_can_be_created_or_renamed)
 {
     /* A mounted file, and a folder on a file system that is read-only. */
-    static const char *const orders[] = {"rename:1:EBUSY", "open:10:EROFS"};
+    static const char *const orders[] = {"rename:1:EBUSY", "open:8:EROFS"};
     for (size_t i = 0; i < CS_LEN(orders); i++) {
         expect_replaced("echo old >t; ln t same", orders[i], "t",
                         "head -c 7 same; cat told | wc -l", "0\n{\"seq\":1\n");
