@@ -84,6 +84,12 @@ static void print_screen(struct cs_paper *paper, struct cs_arena *arena,
                                   plan->n_steps == 0 ? "" : " after the last one",
                                   count - judgement->unwatched, count,
                                   count == 1 ? "expectation" : "expectations"));
+    if (plan->hides_effect) {
+        cs_paper_text(
+            paper, 0, CS_INK_DOUBT,
+            "No probe sees an effect of these steps, so check that by hand. The drill can only "
+            "show that they disturb nothing else.");
+    }
     for (size_t i = 0; i < plan->n_limits; i++) {
         cs_paper_text(paper, 0, CS_INK_DOUBT, plan->limits[i]);
     }

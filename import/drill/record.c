@@ -320,9 +320,10 @@ static bool read_head(struct reader *reader, const cJSON *line)
 /* A step has a line when it begins, and one when the tester has confirmed it. */
 static bool read_step(struct reader *reader, const cJSON *line, const char *id)
 {
-    static const char *const names[] = {"step", "from_ms", "to_ms", NULL};
+    static const char *const names[] = {"step", "from_ms", "to_ms", "remark", NULL};
     struct cs_polls *polls = reader->polls;
-    struct cs_polled_step step = {id, {0, CS_NEVER}, reader->error->line};
+    struct cs_polled_step step = {
+        id, {0, CS_NEVER}, reader->error->line, text_of(reader, line, "remark")};
     struct cs_polled_step *last = polls->n_steps == 0 ? NULL : &polls->steps[polls->n_steps - 1];
     if (!has_only(reader, line, names) ||
         (member(line, "to_ms") == NULL ? !read_time(reader, line, "from_ms", &step.at.earliest)

@@ -3,6 +3,23 @@
 
 #include "oracle/polled/check.h"
 
+/* `span` is the longest outage for a target, and otherwise their total. */
+static const char *downtime_found(struct cs_arena *arena, const struct cs_polled_downtime *down,
+                                  bool is_target, const char *span)
+{
+    if (down->outages == 0) {
+        return "no poll found it unavailable";
+    }
+    if (down->outages == 1) {
+        return cs_arena_printf(arena, "it was unavailable for %s%s", span,
+                               down->lasts ? ", and did not return before the drill ended" : "");
+    }
+    return cs_arena_printf(arena, "%s %zu outages lasted %s%s%s",
+                           is_target ? "the longest of its" : "its", down->outages, span,
+                           is_target ? "" : " in all",
+                           down->lasts ? ", and the last was not over when the drill ended" : "");
+}
+
 void cs_polled_check_downtime(const struct cs_polled_check *check)
 {
     struct cs_arena *arena = check->arena;
@@ -16,15 +33,11 @@ void cs_polled_check_downtime(const struct cs_polled_check *check)
     const bool is_less = is_over && (is_limit ? time.most <= limit : time.most < limit);
     const bool is_exact = !down.has_gaps && (is_more || is_less);
     const cs_time likely = is_target ? down.likely_longest : down.likely;
-    const char *found = down.outages == 0 ? "no poll found it unavailable"
-                        : down.lasts
-                            ? cs_arena_printf(arena,
-                                              "it was unavailable for at least %s, and did not "
-                                              "return before the drill ended",
-                                              cs_polled_span(arena, time.least))
-                            : cs_arena_printf(arena, "it was unavailable for %s",
-                                              is_exact ? cs_polled_span(arena, likely)
-                                                       : cs_polled_bounds(arena, time));
+    const char *span = down.lasts ? cs_arena_printf(arena, "at least %s",
+                                                    cs_polled_span(arena, time.least))
+                       : is_exact ? cs_polled_span(arena, likely)
+                                  : cs_polled_bounds(arena, time);
+    const char *found = downtime_found(arena, &down, is_target, span);
     if (is_target && is_more && !check->is_blamed) {
         check->verdict->found = cs_arena_printf(
             arena, "%s, but polls don't show which kind of failure caused that", found);

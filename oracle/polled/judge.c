@@ -249,7 +249,8 @@ static void judge_one(const struct judge *judge, const struct cs_expect_verdict 
                                           .verdict = CS_VERDICT_UNDECIDED,
                                           .expected = simulated->expected,
                                           .is_watched = check.series != NULL,
-                                          .is_target = check.form == TARGET_OUTAGE};
+                                          .is_target = check.form == TARGET_OUTAGE,
+                                          .is_loss_target = check.form == TARGET_LOSS};
     if (is_of_state(check.form) || is_of_downtime(check.form) || is_of_failovers(check.form)) {
         verdict->expected = cs_arena_printf(judge->arena, "%s %s", cs_ow_name(it->subject),
                                             is_of_state(check.form)

@@ -93,6 +93,7 @@ struct cs_polled_downtime cs_polled_downtime_of(const struct cs_polls *polls,
                    (struct cs_moment){it->first.latest, it->last.earliest}, start.latest,
                    polls->end);
     }
+    down.lasts = down.lasts && series->reaches_end;
     if (down.lasts || !series->reaches_end) {
         add_outage(&down.total.most, &down.longest.most, (struct cs_moment){worked, polls->end},
                    start.earliest, polls->end);

@@ -20,7 +20,7 @@ struct cs_polled_downtime {
     cs_time likely, likely_longest;  /* the best estimates; of no use if `has_gaps` */
     size_t outages;                  /* that were seen */
     bool has_gaps;                   /* some of the time was not watched */
-    bool lasts;                      /* the last poll found it unavailable */
+    bool lasts;                      /* it was unavailable at the end of the record */
 };
 
 struct cs_polled_verdict {
@@ -30,6 +30,7 @@ struct cs_polled_verdict {
     const char *found;              /* a clause: what was seen, or why that decides nothing */
     bool is_watched;                /* a probe reports on what it is about */
     bool is_target;                 /* of the design, for the longest outage */
+    bool is_loss_target;            /* of the design, for lost data */
     bool fail_expected;             /* a missed target that the scenario accepts */
 };
 

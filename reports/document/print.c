@@ -17,13 +17,21 @@ static bool is_small(char c)
     return c >= 'a' && c <= 'z';
 }
 
+/* The bytes of the first word. A per cent sign stays with its number. */
+static size_t word_length(const char *text)
+{
+    const size_t length = strcspn(text, " ");
+    return strncmp(text + length, " %", 2) == 0 ? length + 1 + strcspn(text + length + 1, " ")
+                                                : length;
+}
+
 /* The columns of the widest word in `text`. */
 static unsigned widest_word(const char *text)
 {
     unsigned widest = 0;
     while (*text != '\0') {
         struct cs_text word = {0};
-        size_t length = strcspn(text, " ");
+        size_t length = word_length(text);
         cs_text_add(&word, text, length);
         widest = length == 0 ? widest : max(widest, cs_paper_columns(word.bytes));
         cs_text_free(&word);
@@ -36,7 +44,7 @@ static unsigned widest_word(const char *text)
  * long, "FailoverThreshold", what comes before its next capital letter. */
 static size_t next_piece(const char *text, unsigned width)
 {
-    size_t length = strcspn(text, " ");
+    size_t length = word_length(text);
     struct cs_text word = {0};
     cs_text_add(&word, text, length);
     bool fits = cs_paper_columns(word.bytes) <= width;

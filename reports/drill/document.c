@@ -1,7 +1,6 @@
 /* The parts of the report on drills in their order, for paper and for a terminal. */
-#include <string.h>
-
 #include "reports/drill/parts.h"
+#include "reports/language/outcome/story.h"
 
 #define SAY CS_DRILL_SAY
 
@@ -9,8 +8,14 @@
 static const char *explanation(const struct cs_document *document,
                                const struct cs_measurement *measurement)
 {
+    const cs_time notable_lateness = 10 * CS_SECOND;
     struct cs_text text = {0};
     cs_say_sentence(&text, cs_drill_comparison(document, measurement));
+    if (measurement->judgement->exit_status == 1 && measurement->lateness >= notable_lateness) {
+        cs_say_sentence(&text,
+                        SAY(document, CS_T_DRILL_LATE,
+                            {"span", cs_polled_span(document->arena, measurement->lateness)}));
+    }
     const struct cs_polled_duration *first = measurement->durations;
     if (measurement->n_durations > 0 && cs_is_part(first->subject, CS_PT_COMPONENT) &&
         cs_drill_lead(measurement) == measurement->services &&
@@ -21,6 +26,11 @@ static const char *explanation(const struct cs_document *document,
                                                (first->length.least + first->length.most) / 2)}));
     }
     return cs_text_keep(document->arena, &text);
+}
+
+static enum cs_ink ink_of(int status)
+{
+    return status == 0 ? CS_INK_GOOD : status == 1 ? CS_INK_BAD : CS_INK_DOUBT;
 }
 
 static void add_remark(struct cs_document *document, const struct cs_measurement *measurement)
@@ -45,17 +55,26 @@ static void add_details(struct cs_document *document, const struct cs_measuremen
     cs_doc_set_more(document, cs_doc_fixed(document, CS_T_DRILL_CLOCK));
     cs_drill_events(document, measurement);
     begin_section(document, "expectations", number, CS_T_DRILL_EXPECTATIONS);
+    if (measurement->description != NULL) {
+        cs_doc_text(document, CS_INK_PLAIN, measurement->description);
+    }
     cs_doc_text(document, CS_INK_PLAIN, cs_drill_score(document, measurement));
     cs_drill_expectations(document, measurement, true);
+    cs_drill_unwatched(document, measurement);
 }
 
 static void add_page(struct cs_document *document, const struct cs_measurement *measurement,
                      size_t number)
 {
-    struct cs_text text = {0};
+    const int status = measurement->judgement->exit_status;
+    struct cs_text headline = {0}, text = {0};
+    cs_say_sentence(&headline, cs_doc_fixed(document, status == 0   ? CS_T_DRILL_TEST_PASSED
+                                                      : status == 1 ? CS_T_DRILL_TEST_FAILED
+                                                                    : CS_T_DRILL_TEST_OPEN));
+    cs_say_sentence(&headline, cs_drill_headline(document, measurement));
     cs_say_sentence(&text, explanation(document, measurement));
     cs_say_sentence(&text, cs_drill_score(document, measurement));
-    cs_doc_headline(document, CS_INK_BOLD, cs_drill_headline(document, measurement),
+    cs_doc_headline(document, CS_INK_BOLD, cs_text_keep(document->arena, &headline),
                     cs_text_keep(document->arena, &text));
     add_remark(document, measurement);
     begin_section(document, "overview", number, CS_T_TIMELINE);
@@ -77,7 +96,7 @@ static void add_page(struct cs_document *document, const struct cs_measurement *
 
 static void add_suite_headline(struct cs_document *document, const struct cs_drill_report *report)
 {
-    size_t failed = 0, open = 0, longer = 0;
+    size_t failed = 0, open = 0, longer = 0, left_out = 0;
     for (size_t i = 0; i < report->count; i++) {
         const struct cs_measurement *it = report->list[i];
         bool is_longer = false;
@@ -87,6 +106,22 @@ static void add_suite_headline(struct cs_document *document, const struct cs_dri
         failed += it->judgement->exit_status == 1;
         open += it->judgement->exit_status > 1;
         longer += is_longer;
+        for (size_t k = 0; k < it->judgement->count; k++) {
+            left_out += !it->judgement->list[k].is_watched &&
+                        it->judgement->list[k].verdict == CS_VERDICT_NOT_EXERCISED;
+        }
+    }
+    struct cs_text text = {0};
+    if (failed > 0 && open > 0) {
+        cs_say_sentence(&text, SAY(document, CS_T_DRILL_SUITE_ALSO_OPEN,
+                                   {"count", cs_doc_number(document, open)}));
+    }
+    cs_say_sentence(&text,
+                    SAY(document, longer > 0 ? CS_T_DRILL_SUITE_LONGER : CS_T_DRILL_SUITE_AGREES,
+                        {"count", cs_doc_number(document, longer)}));
+    if (left_out > 0) {
+        cs_say_sentence(&text, SAY(document, CS_T_DRILL_LEFT_OUT,
+                                   {"count", cs_doc_number(document, left_out)}));
     }
     cs_doc_headline(document, CS_INK_BOLD,
                     SAY(document,
@@ -95,16 +130,48 @@ static void add_suite_headline(struct cs_document *document, const struct cs_dri
                                    : CS_T_DRILL_SUITE_PASSES,
                         {"count", cs_doc_number(document, failed > 0 ? failed : open)},
                         {"total", cs_doc_number(document, report->count)}),
-                    SAY(document, longer > 0 ? CS_T_DRILL_SUITE_LONGER : CS_T_DRILL_SUITE_AGREES,
-                        {"count", cs_doc_number(document, longer)}));
+                    cs_text_keep(document->arena, &text));
+}
+
+/* A line for each different note, with the numbers of the tests that have it. */
+static void add_notes(struct cs_document *document, const struct cs_drill_report *report,
+                      const char *(*note_of)(const struct cs_document *,
+                                             const struct cs_measurement *))
+{
+    struct note {
+        const char *text;
+        struct cs_text numbers;
+        size_t count;
+    } *notes = CS_NEW_ARRAY(document->arena, struct note, report->count);
+    struct cs_map *places = cs_map_new(document->arena, report->count);
+    size_t count = 0;
     for (size_t i = 0; i < report->count; i++) {
-        if (report->list[i]->polls->remark != NULL) {
-            cs_doc_text(document, CS_INK_DOUBT,
-                        SAY(document, CS_T_DRILL_REMARK_OF,
-                            {"number", cs_doc_number(document, i + 1)},
-                            {"text", report->list[i]->polls->remark}));
+        const char *text = note_of(document, report->list[i]);
+        if (text == NULL || text[0] == '\0') {
+            continue;
         }
+        struct note *it = &notes[cs_map_find(places, text, (int64_t)count)];
+        if (it == &notes[count]) {
+            cs_map_put(places, text, (int64_t)count++);
+            it->text = text;
+        }
+        cs_text_printf(&it->numbers, "%s%zu", it->count++ == 0 ? "" : ", ", i + 1);
     }
+    for (struct note *it = notes; it < notes + count; it++) {
+        cs_doc_text(document, CS_INK_DOUBT,
+                    SAY(document, CS_T_DRILL_REMARK_OF,
+                        {"count", cs_doc_number(document, it->count)},
+                        {"numbers", cs_nodes_and(report->list[0]->simulated,
+                                                 cs_text_keep(document->arena, &it->numbers))},
+                        {"text", it->text}));
+    }
+}
+
+static const char *remark_of(const struct cs_document *document,
+                             const struct cs_measurement *measurement)
+{
+    (void)document;
+    return measurement->polls->remark;
 }
 
 static const char *chapter_of(const struct cs_document *document,
@@ -121,23 +188,22 @@ static void add_results(struct cs_document *document, const struct cs_drill_repo
         {cs_doc_fixed(document, CS_T_DRILL_SERVICE), CS_ALIGN_START, 0},
         {cs_doc_fixed(document, CS_T_DRILL_MEASURED), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_DRILL_SIMULATED), CS_ALIGN_END, 0},
-        {cs_doc_fixed(document, CS_T_DRILL_EXPECTATIONS), CS_ALIGN_START, 2}};
+        {cs_doc_fixed(document, CS_T_DRILL_RESULT), CS_ALIGN_START, 0}};
     cs_doc_section(document, "results", CS_T_SUITE_RESULTS);
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t i = 0; i < report->count; i++) {
         const struct cs_measured_service *lead = cs_drill_lead(report->list[i]);
-        const size_t *of = report->list[i]->judgement->of;
+        const int status = report->list[i]->judgement->exit_status;
         cs_doc_add(document, chapter_of(document, report, i), CS_INK_BOLD, 0);
         cs_doc_add(document, lead == NULL ? "" : cs_drill_name(document, lead->series),
                    CS_INK_PLAIN, 0);
         cs_doc_add(document, lead == NULL ? "" : cs_drill_figure(document, lead), CS_INK_BOLD, 0);
         cs_doc_add(document, lead == NULL ? "" : cs_drill_range(document, lead), CS_INK_PLAIN, 0);
         cs_doc_add(document,
-                   SAY(document, CS_T_DRILL_SUITE_COUNTS,
-                       {"passed", cs_doc_number(document, of[CS_VERDICT_PASS])},
-                       {"failed", cs_doc_number(document, of[CS_VERDICT_FAIL])},
-                       {"open", cs_doc_number(document, of[CS_VERDICT_UNDECIDED])}),
-                   of[CS_VERDICT_FAIL] > 0 ? CS_INK_BAD : CS_INK_PLAIN, 0);
+                   cs_doc_fixed(document, status == 0   ? CS_T_DRILL_SUITE_PASSED
+                                          : status == 1 ? CS_T_DRILL_SUITE_FAILED
+                                                        : CS_T_DRILL_OPEN),
+                   ink_of(status), 0);
     }
 }
 
@@ -171,7 +237,10 @@ static struct cs_document *tell(const struct cs_result *result, struct cs_arena 
     }
     cs_doc_chapter(document, "summary", cs_doc_fixed(document, CS_T_SUITE_SUMMARY));
     add_suite_headline(document, report);
+    add_notes(document, report, remark_of);
     add_results(document, report);
+    add_notes(document, report, cs_drill_first_problem);
+    add_notes(document, report, cs_drill_limits);
     for (size_t i = 0; i < report->count && !report->cover->is_short; i++) {
         cs_doc_chapter(document, cs_arena_printf(arena, "test-%zu", i + 1),
                        chapter_of(document, report, i));
@@ -193,10 +262,7 @@ void cs_drill_print(struct cs_paper *paper, struct cs_arena *arena,
                                                 &(struct cs_cover){.language = cs_languages[0]});
     cs_doc_text(document, CS_INK_BOLD, measurement->title);
     add_remark(document, measurement);
-    cs_doc_text(document,
-                status == 0   ? CS_INK_GOOD
-                : status == 1 ? CS_INK_BAD
-                              : CS_INK_DOUBT,
+    cs_doc_text(document, ink_of(status),
                 cs_arena_printf(arena, "%s: %s",
                                 status == 0   ? "PASSED"
                                 : status == 1 ? "FAILED"
@@ -213,22 +279,12 @@ void cs_drill_print(struct cs_paper *paper, struct cs_arena *arena,
         cs_doc_gap(document);
         cs_drill_services(document, measurement);
     }
+    if (detail == CS_DRILL_FIRST_SCREEN) {
+        cs_drill_probe_failures(document, measurement->polls);
+    }
     if (detail == CS_DRILL_EVERYTHING) {
         document->title = NULL;
         add_details(document, measurement, 0);
-        cs_doc_list(document);
-        struct cs_map *listed = cs_map_new(arena, measurement->judgement->count + 1);
-        for (size_t i = 0; i < measurement->judgement->count; i++) {
-            const struct cs_polled_verdict *it = &measurement->judgement->list[i];
-            if (!it->is_watched && cs_map_find(listed, it->expected, 0) == 0) {
-                cs_map_put(listed, it->expected, 1);
-                cs_doc_add(document,
-                           SAY(document, CS_T_DRILL_NOT_WATCHED,
-                               {"names", cs_doc_without_types(document, it->expected)}),
-                           CS_INK_FAINT, 0);
-            }
-        }
-        (void)cs_doc_drop_if_empty(document);
         begin_section(document, "certainty", 0, CS_T_PAGE_HOW_SURE);
         cs_drill_certainty(document, measurement);
     }

@@ -141,7 +141,9 @@ void cs_drill_events(struct cs_document *document, const struct cs_measurement *
                    it->series == NULL ? step_text(document, measurement, it->place)
                                       : change_text(document, it),
                    CS_INK_PLAIN, 0);
-        if (it->series != NULL && it->series->list[it->place].follows_gap) {
+        if (it->series == NULL && polls->steps[it->place].remark != NULL) {
+            cs_doc_set_more(document, polls->steps[it->place].remark);
+        } else if (it->series != NULL && it->series->list[it->place].follows_gap) {
             cs_doc_set_more(document, cs_doc_fixed(document, CS_T_DRILL_SEEN_LATE));
         }
     }

@@ -1,5 +1,6 @@
 /* reports/drill/parts.h: the parts of the report on a drill. summary.c has the answer and the
- * tables, events.c what happened, timeline.c the picture, and document.c puts them in order. */
+ * services, expectations.c the verdicts, events.c what happened, timeline.c the picture, and
+ * document.c puts them in order. */
 #ifndef CS_REPORTS_DRILL_PARTS_H
 #define CS_REPORTS_DRILL_PARTS_H
 
@@ -33,11 +34,24 @@ const char *cs_drill_comparison(const struct cs_document *document,
 const char *cs_drill_score(const struct cs_document *document,
                            const struct cs_measurement *measurement);
 
+/* Sentences, or "": which targets were not measured, and that the steps' effect can't be seen. */
+const char *cs_drill_limits(const struct cs_document *document,
+                            const struct cs_measurement *measurement);
+
+/* "Not met: …" of the first expectation that fails, or else of the first that the polls leave
+ * undecided; NULL. */
+const char *cs_drill_first_problem(const struct cs_document *document,
+                                   const struct cs_measurement *measurement);
+
+enum cs_ink cs_drill_ink(enum cs_verdict verdict);
+
 /* These add blocks. Without `all`, the table of expectations has only those that are not met. */
 void cs_drill_services(struct cs_document *document, const struct cs_measurement *measurement);
 void cs_drill_expectations(struct cs_document *document, const struct cs_measurement *measurement,
                            bool all);
 void cs_drill_certainty(struct cs_document *document, const struct cs_measurement *measurement);
+void cs_drill_unwatched(struct cs_document *document, const struct cs_measurement *measurement);
+void cs_drill_probe_failures(struct cs_document *document, const struct cs_polls *polls);
 void cs_drill_events(struct cs_document *document, const struct cs_measurement *measurement);
 void cs_drill_timeline(struct cs_document *document, const struct cs_measurement *measurement);
 

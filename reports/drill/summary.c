@@ -110,10 +110,13 @@ const char *cs_drill_comparison(const struct cs_document *document,
                          {"range", cs_drill_range(document, lead)});
     }
     const bool is_shorter = lead->downtime.total.most < lead->simulated.least;
-    const enum cs_fixed_text how = lead->simulated.most == 0  ? CS_T_DRILL_UNEXPECTED
-                                   : cs_drill_is_longer(lead) ? CS_T_DRILL_LONGER
-                                   : is_shorter               ? CS_T_DRILL_SHORTER
-                                                              : CS_T_DRILL_WITHIN;
+    const bool is_outside = lead->downtime.likely < lead->simulated.least - CS_SECOND / 2 ||
+                            lead->downtime.likely - CS_SECOND / 2 > lead->simulated.most;
+    const enum cs_fixed_text how = lead->simulated.most == 0                ? CS_T_DRILL_UNEXPECTED
+                                   : cs_drill_is_longer(lead)               ? CS_T_DRILL_LONGER
+                                   : is_shorter                             ? CS_T_DRILL_SHORTER
+                                   : is_outside && !lead->downtime.has_gaps ? CS_T_DRILL_NEARLY
+                                                                            : CS_T_DRILL_WITHIN;
     if (!lead->downtime.lasts && (how != CS_T_DRILL_WITHIN || !lead->downtime.has_gaps)) {
         cs_say_sentence(&text, SAY(document, how, {"range", cs_drill_range(document, lead)}));
     }
@@ -134,6 +137,36 @@ static void say_count(const struct cs_document *document, struct cs_text *out,
         cs_say_sentence(out, SAY(document, text, {"count", cs_doc_number(document, count)},
                                  {"total", cs_doc_number(document, total)}));
     }
+}
+
+const char *cs_drill_limits(const struct cs_document *document,
+                            const struct cs_measurement *measurement)
+{
+    const struct cs_polled_judgement *all = measurement->judgement;
+    struct cs_map *named = cs_map_new(document->arena, all->count + 1);
+    struct cs_few_names names = {0};
+    for (const struct cs_polled_verdict *it = all->list; it < all->list + all->count; it++) {
+        if (it->is_watched || !(it->is_target || it->is_loss_target)) {
+            continue;
+        }
+        const char *subject = it->expect->subject;
+        const char *name = it->is_loss_target ? cs_doc_fixed(document, CS_T_DRILL_LOST_DATA)
+                           : cs_is_part(subject, CS_PT_CLIENT)
+                               ? cs_client_types[cs_client_of(subject)].name
+                               : cs_story_name(subject);
+        if (cs_map_find(named, name, 0) == 0) {
+            cs_map_put(named, name, 1);
+            cs_few_names_add(&names, name);
+        }
+    }
+    struct cs_text text = {0};
+    if (names.count > 0 && measurement->polls->n_series > 0) {
+        cs_say_sentence(
+            &text, cs_few_names_fill(measurement->simulated, CS_T_DRILL_TARGETS_UNWATCHED, &names));
+    }
+    cs_say_sentence(
+        &text, measurement->hides_effect ? cs_doc_fixed(document, CS_T_DRILL_HIDES_EFFECT) : NULL);
+    return cs_text_keep(document->arena, &text);
 }
 
 const char *cs_drill_score(const struct cs_document *document,
@@ -161,25 +194,11 @@ const char *cs_drill_score(const struct cs_document *document,
         say_count(document, &text, CS_T_DRILL_UNWATCHED, unwatched, 0);
         say_count(document, &text, CS_T_DRILL_LEFT_OUT, all->unwatched - unwatched, 0);
     }
+    cs_say_sentence(&text, cs_drill_limits(document, measurement));
     return cs_text_keep(document->arena, &text);
 }
 
 /* ---- Tables ---- */
-
-static void add_result(struct cs_document *document, const struct cs_polled_verdict *verdict)
-{
-    const enum cs_fixed_text failure = verdict->is_target ? CS_T_DRILL_MISSED : CS_T_DRILL_NOT_MET;
-    const bool fails = verdict->verdict == CS_VERDICT_FAIL;
-    const bool passes = verdict->verdict == CS_VERDICT_PASS;
-    cs_doc_add(document,
-               cs_doc_fixed(document, fails    ? failure
-                                      : passes ? CS_T_DRILL_MET
-                                               : CS_T_DRILL_OPEN),
-               fails    ? CS_INK_BAD
-               : passes ? CS_INK_GOOD
-                        : CS_INK_DOUBT,
-               0);
-}
 
 static void add_service(struct cs_document *document, const struct cs_measured_service *it,
                         bool has_targets)
@@ -188,10 +207,15 @@ static void add_service(struct cs_document *document, const struct cs_measured_s
     cs_doc_add(document, cs_drill_figure(document, it), CS_INK_BOLD, 0);
     cs_doc_add(document, cs_drill_range(document, it), CS_INK_PLAIN, 0);
     if (it->target != NULL) {
-        cs_doc_add(document, limit_of(document, it->target), CS_INK_PLAIN, 0);
-        add_result(document, it->target);
+        const enum cs_verdict verdict = it->target->verdict;
+        cs_doc_add(document,
+                   SAY(document,
+                       verdict == CS_VERDICT_PASS   ? CS_T_DRILL_LIMIT_MET
+                       : verdict == CS_VERDICT_FAIL ? CS_T_DRILL_LIMIT_MISSED
+                                                    : CS_T_DRILL_LIMIT_OPEN,
+                       {"span", limit_of(document, it->target)}),
+                   cs_drill_ink(verdict), 0);
     } else if (has_targets) {
-        cs_doc_add(document, "", CS_INK_PLAIN, 0);
         cs_doc_add(document, "", CS_INK_PLAIN, 0);
     }
 }
@@ -215,13 +239,12 @@ void cs_drill_services(struct cs_document *document, const struct cs_measurement
         {cs_doc_fixed(document, CS_T_DRILL_SERVICE), CS_ALIGN_START, 1},
         {cs_doc_fixed(document, CS_T_DRILL_MEASURED), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_DRILL_SIMULATED), CS_ALIGN_END, 0},
-        {cs_doc_fixed(document, CS_T_DRILL_TARGET), CS_ALIGN_END, 0},
-        {cs_doc_fixed(document, CS_T_DRILL_RESULT), CS_ALIGN_START, 0}};
+        {cs_doc_fixed(document, CS_T_DRILL_TARGET), CS_ALIGN_START, 0}};
     bool has_targets = false;
     for (size_t i = 0; i < measurement->n_services; i++) {
         has_targets = has_targets || measurement->services[i].target != NULL;
     }
-    cs_doc_table(document, NULL, columns, CS_LEN(columns) - (has_targets ? 0 : 2));
+    cs_doc_table(document, NULL, columns, CS_LEN(columns) - !has_targets);
     for (size_t i = 0; i < measurement->n_services; i++) {
         add_service(document, &measurement->services[i], has_targets);
     }
@@ -251,43 +274,6 @@ void cs_drill_services(struct cs_document *document, const struct cs_measurement
                     SAY(document, CS_T_DRILL_NOT_WATCHED,
                         {"names", cs_text_keep(document->arena, &names)}));
     }
-}
-
-void cs_drill_expectations(struct cs_document *document, const struct cs_measurement *measurement,
-                           bool all)
-{
-    static const enum cs_verdict order[] = {CS_VERDICT_FAIL, CS_VERDICT_UNDECIDED, CS_VERDICT_PASS};
-    const struct cs_polled_judgement *judgement = measurement->judgement;
-    const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_DRILL_EXPECTED), CS_ALIGN_START, 3},
-        {cs_doc_fixed(document, CS_T_DRILL_RESULT), CS_ALIGN_START, 0},
-        {cs_doc_fixed(document, CS_T_DRILL_FOUND), CS_ALIGN_START, 2}};
-    if (all) {
-        cs_doc_table(document, NULL, columns, CS_LEN(columns));
-    } else {
-        cs_doc_list(document);
-    }
-    for (size_t k = 0; k < CS_LEN(order) - !all; k++) {
-        for (const struct cs_polled_verdict *it = judgement->list;
-             it < judgement->list + judgement->count; it++) {
-            if (it->verdict != order[k] || !it->is_watched || (!all && it->fail_expected)) {
-                continue;
-            }
-            const char *expected = cs_doc_without_types(document, it->expected);
-            if (all) {
-                cs_doc_add(document, expected, CS_INK_PLAIN, 0);
-                add_result(document, it);
-                cs_doc_add(document, cs_doc_sentence(document, it->found), CS_INK_PLAIN, 0);
-            } else {
-                cs_doc_add(document,
-                           SAY(document, k == 0 ? CS_T_DRILL_ITEM_FAILED : CS_T_DRILL_ITEM_OPEN,
-                               {"expected", expected},
-                               {"found", cs_doc_sentence(document, it->found)}),
-                           k == 0 ? CS_INK_BAD : CS_INK_DOUBT, 0);
-            }
-        }
-    }
-    (void)cs_doc_drop_if_empty(document);
 }
 
 /* ---- How sure this is ---- */
@@ -323,6 +309,11 @@ void cs_drill_certainty(struct cs_document *document, const struct cs_measuremen
                                    {"count", cs_doc_number(document, measurement->runs)}));
     }
     cs_doc_text(document, CS_INK_PLAIN, cs_text_keep(arena, &text));
+    cs_drill_probe_failures(document, polls);
+}
+
+void cs_drill_probe_failures(struct cs_document *document, const struct cs_polls *polls)
+{
     for (size_t k = 0; k < polls->n_probes; k++) {
         const struct cs_poll_probe *it = &polls->probes[k];
         if (it->unknown > 0) {

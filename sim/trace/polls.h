@@ -40,7 +40,8 @@ struct cs_poll_series {
 struct cs_polled_step {
     const char *id;
     struct cs_moment at;
-    size_t line; /* of the record */
+    size_t line;        /* of the record */
+    const char *remark; /* a sentence: how it differs from the action; NULL */
 };
 
 struct cs_poll_probe {

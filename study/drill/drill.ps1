@@ -377,13 +377,15 @@ function Invoke-Step($Step) {
     Show-Step $Step
     if (-not $Perform) { Wait-Enter 'Get ready, press Enter, and perform the step at once' }
     $Step.Time = $from = Get-Time
-    Write-Line ([ordered]@{ step = $Step.Id; from_ms = $from })
+    $line = [ordered]@{ step = $Step.Id; from_ms = $from }
+    if ($Step.Remark) { $line.remark = $Step.Remark }
+    Write-Line $line
     if ($Perform) { $null = & $Perform $Step.Clone() }
     elseif ($Step.Awaited) { Wait-Enter 'Press Enter when it has finished' }
     else { Wait-Enter 'Press Enter as soon as it has begun' }
-    $to = Get-Time
-    if ($Step.Awaited) { $Step.Time = $to }
-    Write-Line ([ordered]@{ step = $Step.Id; from_ms = $from; to_ms = $to })
+    $line.to_ms = Get-Time
+    if ($Step.Awaited) { $Step.Time = $line.to_ms }
+    Write-Line $line
 }
 
 function Get-RecordPath {

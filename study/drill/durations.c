@@ -232,7 +232,7 @@ size_t cs_polled_durations_save(const struct cs_source *source,
         }
     }
     struct cs_json *json = cs_json_new(arena);
-    const cJSON *design = cs_json_restore(json, cs_source_tree(arena, source, CS_NO_CHANGES), "");
+    const cJSON *design = cs_json_restore(json, cs_source_base_tree(arena, source), "");
     for (const struct merged *it = all; it < all + n_all; it++) {
         cJSON *object = object_of(design, it->duration.subject);
         if (object != NULL) {

@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "oracle/expect.h"
 #include "oracle/polled/judge.h"
 #include "oracle/polled/periods.h"
 #include "outcome/index.h"
@@ -95,17 +94,48 @@ static cs_time middle(const struct cs_polled_step *step)
     return (step->at.earliest + step->at.latest) / 2;
 }
 
-/* The scenario with its steps when the tester performed them, until the record ends. A step that
- * waits for the cluster waits for the simulated one. */
-static const struct cs_scenario *as_performed(struct cs_arena *arena, const struct cs_polls *polls,
+/* When the scenario has this step; CS_NEVER if its run doesn't come to it. */
+static cs_time planned(const struct cs_measurement *measurement, const struct cs_polled_step *step)
+{
+    const struct cs_records actions = cs_records_of(measurement->simulated, CS_KIND_ACTION);
+    for (size_t i = 0; i < actions.count; i++) {
+        if (strcmp(cs_story_name(actions.list[i]->subject), step->id) == 0) {
+            return actions.list[i]->t_us;
+        }
+    }
+    return CS_NEVER;
+}
+
+static cs_time lateness_of(const struct cs_measurement *measurement)
+{
+    const struct cs_polls *polls = measurement->polls;
+    if (polls->n_steps < 2) {
+        return 0;
+    }
+    const struct cs_polled_step *first = polls->steps, *last = first + polls->n_steps - 1;
+    const cs_time from = planned(measurement, first), to = planned(measurement, last);
+    return from == CS_NEVER || to == CS_NEVER ? 0
+                                              : last->at.earliest - first->at.latest - (to - from);
+}
+
+/* The scenario with its steps when the tester performed them, until the record ends. The first step
+ * keeps its time, because the time of day can matter. A step that waits for the cluster waits for
+ * the simulated one. */
+static const struct cs_scenario *as_performed(struct cs_arena *arena,
+                                              const struct cs_measurement *measurement,
                                               const struct cs_scenario *scenario)
 {
+    const struct cs_polls *polls = measurement->polls;
+    const cs_time first = polls->n_steps == 0 ? CS_NEVER : planned(measurement, polls->steps);
+    const cs_time zero = first == CS_NEVER || first < middle(polls->steps)
+                             ? 0
+                             : first - middle(polls->steps);
     struct cs_scenario *copy = CS_COPY_ARRAY(arena, scenario, 1);
     struct cs_action_spec *actions = CS_COPY_ARRAY(arena, scenario->actions,
                                                    (size_t)scenario->n_actions);
     copy->actions = actions;
     copy->n_expectations = 0;
-    copy->until = CS_FIRST_FAULT + polls->end;
+    copy->until = zero + polls->end;
     for (int k = 0; k < scenario->n_actions; k++) {
         struct cs_action_spec *it = &actions[k];
         const struct cs_polled_step *step = cs_polls_step(polls, it->id);
@@ -114,7 +144,7 @@ static const struct cs_scenario *as_performed(struct cs_arena *arena, const stru
                                                   : NULL;
         if (step == NULL || it->when == CS_WHEN_AT) {
             it->when = CS_WHEN_AT;
-            it->delay = step == NULL ? copy->until + CS_SECOND : CS_FIRST_FAULT + middle(step);
+            it->delay = step == NULL ? copy->until + CS_SECOND : zero + middle(step);
         } else if (before != NULL && before < step) {
             it->delay = middle(step) - middle(before);
         }
@@ -124,22 +154,9 @@ static const struct cs_scenario *as_performed(struct cs_arena *arena, const stru
 
 struct samples {
     const struct cs_measurement *measurement;
-    cs_time *times;   /* [service][run] */
-    bool *lasts;      /* the same */
-    bool *recoveries; /* [series][run]: it stays down in the record, but not in this run */
+    cs_time *times;    /* [service][run] */
+    unsigned *courses; /* [series][run] */
 };
-
-static bool ends_well(const struct cs_outages *outages, const struct cs_poll_series *series)
-{
-    if (series->aspect == CS_POLLED_STATE) {
-        const struct cs_records states = cs_records_about(outages->story, CS_KIND_STATE,
-                                                          series->subject);
-        return states.count > 0 && cs_expect_is_good(states.list[states.count - 1]->to);
-    }
-    const struct cs_served *served = cs_served_used(cs_served_find(outages, series->subject));
-    return served != NULL &&
-           (served->n_outages == 0 || !served->outages[served->n_outages - 1].lasts);
-}
 
 static void take_run(void *context, size_t run, const struct cs_story *story,
                      const struct cs_judgement *judgement)
@@ -152,26 +169,42 @@ static void take_run(void *context, size_t run, const struct cs_story *story,
         const struct cs_served *served = cs_served_used(
             cs_served_find(outages, measurement->services[i].series->subject));
         samples->times[i * measurement->runs + run] = served == NULL ? 0 : served->total;
-        samples->lasts[i * measurement->runs + run] = served != NULL &&
-                                                      !ends_well(outages,
-                                                                 measurement->services[i].series);
     }
     const struct cs_polls *polls = measurement->polls;
     for (size_t i = 0; i < polls->n_series; i++) {
-        if (cs_polled_stays_down(polls, &polls->series[i]) &&
-            ends_well(outages, &polls->series[i])) {
-            samples->recoveries[i * measurement->runs + run] = true;
-        }
+        samples->courses[i * measurement->runs + run] = cs_watched_course(
+            outages, &polls->series[i], polls->interval);
     }
 }
 
-static size_t count_true(const bool *flags, size_t count)
+/* In how many runs the subject of the series lacks this flag. */
+static size_t count_without(const struct samples *samples, const struct cs_poll_series *series,
+                            unsigned flag)
 {
-    size_t sum = 0;
-    for (size_t i = 0; i < count; i++) {
-        sum += flags[i];
+    const size_t runs = samples->measurement->runs;
+    const unsigned *courses = samples->courses +
+                              (size_t)(series - samples->measurement->polls->series) * runs;
+    size_t count = 0;
+    for (size_t run = 0; run < runs; run++) {
+        count += (courses[run] & flag) == 0;
     }
-    return sum;
+    return count;
+}
+
+/* By series, the flags that all runs have, also that of the scenario as it is written. */
+static const unsigned *common_courses(struct cs_arena *arena, const struct samples *samples)
+{
+    const struct cs_measurement *measurement = samples->measurement;
+    const struct cs_polls *polls = measurement->polls;
+    const struct cs_outages *written = cs_outages_find(measurement->simulated);
+    unsigned *common = CS_NEW_ARRAY(arena, unsigned, polls->n_series + 1);
+    for (size_t i = 0; i < polls->n_series; i++) {
+        common[i] = cs_watched_course(written, &polls->series[i], polls->interval);
+        for (size_t run = 0; run < measurement->runs; run++) {
+            common[i] &= samples->courses[i * measurement->runs + run];
+        }
+    }
+    return common;
 }
 
 static bool simulate(struct cs_arena *arena, struct cs_measurement *measurement,
@@ -184,10 +217,9 @@ static bool simulate(struct cs_arena *arena, struct cs_measurement *measurement,
     const size_t n_series = measurement->polls->n_series;
     struct samples samples = {measurement,
                               CS_NEW_ARRAY(arena, cs_time, measurement->n_services * runs + 1),
-                              CS_NEW_ARRAY(arena, bool, measurement->n_services *runs + 1),
-                              CS_NEW_ARRAY(arena, bool, n_series *runs + 1)};
+                              CS_NEW_ARRAY(arena, unsigned, n_series *runs + 1)};
     const struct cs_repetition repetition = {
-        .scenario = as_performed(arena, measurement->polls, scenario),
+        .scenario = as_performed(arena, measurement, scenario),
         .options = {.seed = scenario->seed, .event_limit = CS_SIMULATOR_EVENTS},
         .count = runs,
         .take = take_run,
@@ -198,16 +230,13 @@ static bool simulate(struct cs_arena *arena, struct cs_measurement *measurement,
     for (size_t i = 0; i < measurement->n_services; i++) {
         cs_time *times = samples.times + i * runs;
         qsort(times, runs, sizeof *times, cs_compare_times);
-        const size_t lasting = count_true(samples.lasts + i * runs, runs);
+        const size_t lasting = count_without(&samples, measurement->services[i].series,
+                                             CS_WATCHED_ENDS_WELL);
         measurement->services[i].simulated = (struct cs_bounds){
             times[runs / TAILS],
             lasting > runs / TAILS ? CS_NEVER : times[runs - 1 - runs / TAILS]};
     }
-    bool *recovers = CS_NEW_ARRAY(arena, bool, n_series + 1);
-    for (size_t i = 0; i < n_series; i++) {
-        recovers[i] = count_true(samples.recoveries + i * runs, runs) == runs;
-    }
-    cs_surprises_add(arena, measurement, recovers);
+    cs_surprises_add(arena, measurement, scenario, common_courses(arena, &samples));
     return true;
 }
 
@@ -222,12 +251,14 @@ struct cs_measurement *cs_measure(struct cs_arena *arena, const struct cs_polls 
     *measurement = (struct cs_measurement){
         .title = scenario->title,
         .design_title = design->title != NULL ? design->title : design->name,
+        .description = scenario->description,
         .polls = polls,
         .simulated = cs_variant_story(arena, &(struct cs_variant){.scenario = scenario})};
     const struct cs_trace *trace = measurement->simulated->trace;
     const struct cs_polled_request request = {polls, trace, cs_oracle_judge(arena, trace),
                                               is_watched_only};
     measurement->judgement = cs_polled_judge(arena, &request);
+    measurement->lateness = lateness_of(measurement);
     list_services(arena, measurement);
     cs_polled_durations_find(arena, design, measurement);
     return simulate(arena, measurement, scenario, workers) ? measurement : NULL;

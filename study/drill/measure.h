@@ -2,6 +2,7 @@
 #ifndef CS_STUDY_DRILL_MEASURE_H
 #define CS_STUDY_DRILL_MEASURE_H
 
+#include "outcome/outages.h"
 #include "scenarios/src/reader/source.h"
 #include "study/batch.h"
 #include "study/drill/result.h"
@@ -19,13 +20,20 @@ struct cs_measurement *cs_measure(struct cs_arena *arena, const struct cs_polls 
 
 /* ---- surprises.c ---- */
 
-/* Whether the subject began in a good state, and a complete record ends with it in another. */
-bool cs_polled_stays_down(const struct cs_polls *polls, const struct cs_poll_series *series);
+/* What becomes of a watched subject in a simulated run. */
+enum {
+    CS_WATCHED_ENDS_WELL = 1,
+    CS_WATCHED_CHANGES = 2 /* for so long that polls can't miss it */
+};
 
-/* Adds to the judgement of a measurement that has its simulated ranges. `recovers`, by series: it
- * stays down, but not in the simulation. */
+/* These flags for the subject of the series, which need not have polls. */
+unsigned cs_watched_course(const struct cs_outages *run, const struct cs_poll_series *series,
+                           cs_time interval);
+
+/* Adds to the judgement of a measurement, and sets its `hides_effect`. `courses`, by series: the
+ * flags that all simulated runs have. */
 void cs_surprises_add(struct cs_arena *arena, struct cs_measurement *measurement,
-                      const bool *recovers);
+                      const struct cs_scenario *scenario, const unsigned *courses);
 
 /* ---- durations.c ---- */
 
@@ -33,8 +41,9 @@ void cs_surprises_add(struct cs_arena *arena, struct cs_measurement *measurement
 void cs_polled_durations_find(struct cs_arena *arena, const struct cs_design *design,
                               struct cs_measurement *measurement);
 
-/* Adds the source's design, which must load, with the durations of these measurements. Each ranges
- * from the least to the most that was seen. Returns how many members that sets. */
+/* Adds the design of a record's scenario, which must load, without that scenario's changes and with
+ * the durations of these measurements. Each ranges from the least to the most that was seen.
+ * Returns how many members that sets. */
 size_t cs_polled_durations_save(const struct cs_source *source,
                                 const struct cs_measurement *const *measurements, size_t count,
                                 struct cs_text *out);

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "reports/language/numbers.h"
+#include "study/drill/measure.h"
 #include "study/drill/planning.h"
 #include "study/variant.h"
 
@@ -10,14 +11,14 @@ struct reading {
     struct cs_planner *planner;
     struct cs_drill_plan *plan;
     const struct cs_polls *watched; /* the subjects of the plan's probes */
-    int *owners;       /* by group */
-    int64_t *counted;  /* by watch: towards its limit */
-    bool *is_away;     /* by node: it is not Up */
-    cs_time *times;    /* by step */
-    size_t *numbers;   /* by action: that of its step; 0: it has none yet */
-    size_t last_timed; /* the number of the last step that has a time of its own */
-    size_t last_fault; /* the same of the last one that is not harmless */
-    size_t unended;    /* the same of one that waits for its repair; 0: none */
+    int *owners;                    /* by group */
+    int64_t *counted;               /* by watch: towards its limit */
+    bool *is_away;                  /* by node: it is not Up */
+    cs_time *times;                 /* by step */
+    size_t *numbers;                /* by action: that of its step; 0: it has none yet */
+    size_t last_timed;              /* the number of the last step that has a time of its own */
+    size_t last_fault;              /* the same of the last one that is not harmless */
+    size_t unended;                 /* the same of one that waits for its repair; 0: none */
 };
 
 /* ---- When a step is due ---- */
@@ -214,5 +215,11 @@ const struct cs_drill_plan *cs_drill_plan_make(struct cs_arena *arena,
         }
     }
     list_limits(&it);
+    const struct cs_outages *outages = cs_outages_find(plan->simulated);
+    plan->hides_effect = plan->n_steps > 0;
+    for (size_t i = 0; i < it.watched->n_series && plan->hides_effect; i++) {
+        plan->hides_effect = (cs_watched_course(outages, &it.watched->series[i], 0) &
+                              CS_WATCHED_CHANGES) == 0;
+    }
     return plan;
 }

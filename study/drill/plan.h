@@ -18,6 +18,7 @@ struct cs_tester_step {
     const struct cs_action_spec *action;
     const char *text;
     const char *check, *command, *undo, *hazard; /* each may be NULL; `check` comes first */
+    const char *remark;  /* a sentence for the record: how it differs from the action; NULL */
     const char *risk;    /* sentences: why it needs a laboratory; NULL: it doesn't */
     const char *refusal; /* sentences: why no drill can have it; NULL: it can */
     /* It is due `delay` after the step with the number `after`, which counts from 1; 0: at once. */
@@ -60,6 +61,7 @@ struct cs_drill_plan {
     struct cs_drill_probes probes;
     cs_time watch_after; /* the last step */
     bool is_for_laboratory;
+    bool hides_effect; /* it has steps, but in the simulation they change nothing that is watched */
 };
 
 /* For a laboratory, each step is shown as the scenario has it. Otherwise a step may be replaced by

@@ -27,6 +27,7 @@ struct cs_polled_duration {
 struct cs_measurement {
     const char *file; /* of the record */
     const char *title, *design_title;
+    const char *description; /* of the scenario; NULL: none */
     const struct cs_polls *polls;
     const struct cs_story *simulated; /* one run of the scenario as it is written */
     const struct cs_polled_judgement *judgement;
@@ -37,6 +38,10 @@ struct cs_measurement {
     size_t n_unwatched;
     struct cs_polled_duration *durations; /* one for each time that it was seen */
     size_t n_durations;
+    cs_time lateness;  /* by at least so much, the steps took longer than in the scenario; may be
+                          negative */
+    bool hides_effect; /* neither the polls nor the simulation show an effect of the steps on what
+                          is watched */
 };
 
 #endif

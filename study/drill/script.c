@@ -62,6 +62,7 @@ static void put_step(const struct writer *to, const struct cs_tester_step *step,
     put_line(to, DEPTH, "Command", step->command);
     put_line(to, DEPTH, "Undo", step->undo);
     put_line(to, DEPTH, "Hazard", step->hazard);
+    put_line(to, DEPTH, "Remark", step->remark);
     put_line(to, DEPTH, "Laboratory", step->risk);
     cs_text_puts(to->out, "        }\n");
 }

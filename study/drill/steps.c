@@ -172,6 +172,7 @@ void cs_step_describe(const struct cs_step_setting *setting, struct cs_tester_st
     if (step->risk != NULL && !setting->is_for_laboratory &&
         cs_is_safe_after_drain(setting, action)) {
         step->risk = NULL;
+        step->remark = fill(planner, action, "The tester moved the roles off {node} first.", false);
         type = &drained;
     }
     step->text = fill(planner, action, type->text, false);

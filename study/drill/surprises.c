@@ -2,14 +2,54 @@
  * recovers in the simulation, or its steps have no effect. Each becomes a verdict. */
 #include "oracle/expect.h"
 #include "oracle/polled/judge.h"
+#include "outcome/index.h"
 #include "study/drill/measure.h"
+
+/* ---- In the simulation ---- */
+
+/* The longest time for which the subject of these states is not in the first of them. */
+static cs_time longest_away(struct cs_records states, cs_time end)
+{
+    cs_time longest = 0, left = CS_NEVER;
+    for (size_t i = 1; i <= states.count; i++) {
+        const bool is_away = i < states.count &&
+                             !cs_same_text(states.list[i]->to, states.list[0]->to);
+        const cs_time now = i < states.count ? states.list[i]->t_us : end;
+        longest = left != CS_NEVER && now - left > longest ? now - left : longest;
+        left = !is_away ? CS_NEVER : left == CS_NEVER ? now : left;
+    }
+    return longest;
+}
+
+unsigned cs_watched_course(const struct cs_outages *run, const struct cs_poll_series *series,
+                           cs_time interval)
+{
+    const cs_time end = run->story->horizon, missed = 2 * interval;
+    bool ends_well = false, changes = false;
+    if (series->aspect == CS_POLLED_STATE) {
+        const struct cs_records states = cs_records_about(run->story, CS_KIND_STATE,
+                                                          series->subject);
+        const struct cs_records owners = cs_records_about(run->story, CS_KIND_OWNER,
+                                                          series->subject);
+        ends_well = states.count > 0 && cs_expect_is_good(states.list[states.count - 1]->to);
+        changes = longest_away(states, end) > missed || longest_away(owners, end) > missed;
+    } else {
+        const struct cs_served *served = cs_served_used(cs_served_find(run, series->subject));
+        ends_well = served != NULL &&
+                    (served->n_outages == 0 || !served->outages[served->n_outages - 1].lasts);
+        changes = served != NULL && served->longest > missed;
+    }
+    return (ends_well ? CS_WATCHED_ENDS_WELL : 0U) | (changes ? CS_WATCHED_CHANGES : 0U);
+}
+
+/* ---- What stays down ---- */
 
 static const struct cs_poll_stretch *last_of(const struct cs_poll_series *series)
 {
     return series == NULL || series->count == 0 ? NULL : &series->list[series->count - 1];
 }
 
-bool cs_polled_stays_down(const struct cs_polls *polls, const struct cs_poll_series *series)
+static bool stays_down(const struct cs_polls *polls, const struct cs_poll_series *series)
 {
     return polls->is_complete && series->count > 0 && series->reaches_end &&
            cs_expect_is_good(series->list[0].value) && !cs_expect_is_good(last_of(series)->value);
@@ -27,7 +67,7 @@ static bool is_told_by_role(const struct cs_measurement *measurement,
     const struct cs_poll_series *state = role == NULL ? NULL
                                                       : cs_polls_series(measurement->polls, role,
                                                                         CS_POLLED_STATE);
-    return state != NULL && cs_polled_stays_down(measurement->polls, state);
+    return state != NULL && stays_down(measurement->polls, state);
 }
 
 static void add(struct cs_arena *arena, struct cs_polled_judgement *all, const char *id,
@@ -56,41 +96,102 @@ static void add_unrecovered(struct cs_arena *arena, struct cs_polled_judgement *
                                      last->owner == NULL ? "" : cs_story_name(last->owner))});
 }
 
-static bool has_any_change(const struct cs_polls *polls)
+/* ---- Steps without an effect ---- */
+
+static bool has_change(const struct cs_poll_series *series)
 {
-    for (size_t k = 0; k < polls->n_series; k++) {
-        const struct cs_poll_series *it = &polls->series[k];
-        for (size_t i = 1; i < it->count; i++) {
-            if (!cs_same_text(it->list[i].value, it->list[0].value) ||
-                !cs_same_text(it->list[i].owner, it->list[0].owner)) {
-                return true;
-            }
+    for (size_t i = 1; i < series->count; i++) {
+        if (!cs_same_text(series->list[i].value, series->list[0].value) ||
+            !cs_same_text(series->list[i].owner, series->list[0].owner)) {
+            return true;
         }
     }
     return false;
 }
 
-/* Polls can miss an outage of up to two intervals. */
-static void add_no_effect(struct cs_arena *arena, struct cs_polled_judgement *all,
-                          const struct cs_measurement *measurement)
+/* Whether the subject was unwatched for a long time after the step, as when the cluster has lost
+ * its quorum and no node answers. */
+static bool has_long_gap(const struct cs_polls *polls, const struct cs_poll_series *series,
+                         const struct cs_polled_step *step)
 {
-    const struct cs_polls *polls = measurement->polls;
-    for (size_t i = 0; i < measurement->n_services; i++) {
-        const struct cs_measured_service *it = &measurement->services[i];
-        if (it->simulated.least > 2 * polls->interval) {
-            add(arena, all, "effect", it->series->subject,
+    const cs_time longest = CS_MINUTE; /* assumed: a poll that only hangs leaves a shorter gap */
+    cs_time watched = step->at.earliest;
+    for (size_t i = 0; i < series->count; i++) {
+        const struct cs_poll_stretch *it = &series->list[i];
+        if (it->first.earliest - watched > longest) {
+            return true;
+        }
+        watched = it->last.latest > watched ? it->last.latest : watched;
+    }
+    return polls->end - watched > longest;
+}
+
+/* Adds a verdict for the first step whose own node, role or resource changes only in the
+ * simulation. False if there is none. */
+static bool add_untouched(struct cs_arena *arena, struct cs_polled_judgement *all,
+                          const struct cs_polls *polls, const struct cs_scenario *scenario,
+                          const unsigned *courses)
+{
+    for (int i = 0; i < scenario->n_actions; i++) {
+        const struct cs_action_spec *action = &scenario->actions[i];
+        const struct cs_polled_step *step = cs_polls_step(polls, action->id);
+        const enum cs_part_id kind = action->resource != CS_NONE ? CS_PT_RESOURCE
+                                     : action->group != CS_NONE  ? CS_PT_GROUP
+                                                                 : CS_PT_NODE;
+        const int place = kind == CS_PT_RESOURCE ? action->resource
+                          : kind == CS_PT_GROUP  ? action->group
+                                                 : action->node;
+        if (step == NULL || place == CS_NONE) {
+            continue;
+        }
+        const char *name = cs_part_name(scenario->design, kind, place);
+        const struct cs_poll_series *series = cs_polls_series(
+            polls, cs_subject_of(arena, kind, name), CS_POLLED_STATE);
+        if (series != NULL && (courses[series - polls->series] & CS_WATCHED_CHANGES) != 0 &&
+            !has_change(series) && !has_long_gap(polls, series, step)) {
+            add(arena, all, "effect", series->subject,
                 (struct cs_polled_verdict){
                     .verdict = CS_VERDICT_UNDECIDED,
-                    .expected = "The steps cause an outage, as in the simulation",
-                    .found = "no poll shows any change, so check that they were performed on the "
-                             "right parts"});
-            return;
+                    .expected = cs_arena_printf(arena, "%s changes its state, as in the simulation",
+                                                name),
+                    .found = cs_arena_printf(
+                        arena, "no poll shows that, so check that step %zu was performed on it",
+                        (size_t)(step - polls->steps) + 1)});
+            return true;
         }
     }
+    return false;
+}
+
+/* A step on a cable, a disk or the witness only shows in other parts. Returns whether the polls
+ * show an effect of the steps, or should. */
+static bool check_effect(struct cs_arena *arena, struct cs_polled_judgement *all,
+                         const struct cs_polls *polls, const unsigned *courses)
+{
+    const struct cs_poll_series *expected = NULL;
+    bool has_any = false;
+    for (size_t i = 0; i < polls->n_series; i++) {
+        const bool is_seen = has_change(&polls->series[i]);
+        if ((courses[i] & CS_WATCHED_CHANGES) != 0) {
+            if (is_seen) {
+                return true;
+            }
+            expected = &polls->series[i];
+        }
+        has_any = has_any || is_seen;
+    }
+    if (expected != NULL) {
+        add(arena, all, "effect", expected->subject,
+            (struct cs_polled_verdict){.verdict = CS_VERDICT_UNDECIDED,
+                                       .expected = "The steps have an effect, as in the simulation",
+                                       .found = "no poll shows that effect, so check that they "
+                                                "were performed on the right parts"});
+    }
+    return expected != NULL || has_any;
 }
 
 void cs_surprises_add(struct cs_arena *arena, struct cs_measurement *measurement,
-                      const bool *recovers)
+                      const struct cs_scenario *scenario, const unsigned *courses)
 {
     const struct cs_polls *polls = measurement->polls;
     const struct cs_polled_judgement *asked = measurement->judgement;
@@ -105,14 +206,15 @@ void cs_surprises_add(struct cs_arena *arena, struct cs_measurement *measurement
     }
     for (size_t i = 0; i < polls->n_series; i++) {
         const struct cs_poll_series *it = &polls->series[i];
-        if (recovers[i] && cs_map_find(failed, it->subject, 0) == 0 &&
-            !is_told_by_role(measurement, it)) {
+        if ((courses[i] & CS_WATCHED_ENDS_WELL) != 0 && stays_down(polls, it) &&
+            cs_map_find(failed, it->subject, 0) == 0 && !is_told_by_role(measurement, it)) {
             add_unrecovered(arena, all, it);
             cs_map_put(failed, it->subject, 1);
         }
     }
-    if (polls->is_complete && polls->n_steps > 0 && !has_any_change(polls)) {
-        add_no_effect(arena, all, measurement);
+    if (polls->is_complete && polls->n_steps > 0 &&
+        !add_untouched(arena, all, polls, scenario, courses)) {
+        measurement->hides_effect = !check_effect(arena, all, polls, courses);
     }
     cs_polled_count(all, polls);
     measurement->judgement = all;

@@ -45,7 +45,8 @@ Test(drill, follows_the_roles_to_decide_whether_a_step_is_safe)
 Test(drill, drains_a_node_with_data_before_its_restart_unless_that_is_unsafe_too)
 {
     static const char restart[] = "{'at':'10m','do':'Restart-Computer','node':'N1'}";
-    expect_has(drill(restart, "-o -"), 0, "Suspend-ClusterNode -Name ''N1'' -Drain -Wait");
+    expect_has(drill(restart, "-o -"), 0, "Suspend-ClusterNode -Name ''N1'' -Drain -Wait",
+               "Remark = 'The tester moved the roles off N1 first.'");
     expect_lacks(drill(restart, "-o - --laboratory"), 0, "@{ # ONLY", "Suspend-ClusterNode");
     expect_says(drill(restart, "--set Cluster.DrainOnShutdown=0"), 2, "can hold data");
     expect_says(
@@ -111,7 +112,9 @@ Test(drill_record, fails_for_a_slow_start_and_gives_the_design_that_has_it)
                "FAILED: 2 of ", "Not met: Log in is unavailable for at most 3 min 30 s",
                "That is longer than in the simulation");
     expect_has("xmllint j.xml", 0, "<failure type=\"expectation\" message=\"Log in is unavailable");
-    expect_that("cat r.md", .has = {"Simulated (90 %)", "This record is constructed", "Step 1: N1"},
+    expect_that("cat r.md",
+                .has = {"Simulated (90 %)", "This record is constructed", "Step 1: N1",
+                        "The test failed.", "moved the roles off N1 first"},
                 .lacks = {"Simulation result", "Recording continues"});
     expect_is("jq -r '.XProtect.Components[0].StartTime.provenance' m.json", 0, "measured\n");
     expect_has("(head -n 1 " RECORD "; sed -n 2p " RECORD " | jq -c --slurpfile d m.json "
@@ -133,6 +136,10 @@ Test(drill_record, passes_only_if_it_has_decided_all_that_it_must)
     expect_has(changed(lenient, ""), 4, "UNDECIDED", "because no probe watches");
     expect_has(changed(lenient, "--watched-only"), 0, "PASSED", "are left out");
     expect_has("head -n -1 r.jsonl | @ judge - --watched-only", 4, "stopped before its end");
+    expect_has(changed("del(.design.Targets) | .expect = [.expect[0]]",
+                       "--quiet; sed '$s/complete/stopped/' r.jsonl | @ judge -"),
+               4, "PASSED: The expectation is met",
+               "UNDECIDED: The drill was stopped before its end. The expectation is met");
     expect_has(
         changed("del(.design.Targets) | .expect = [{rule: \"SAFE-OWNER\", verdict: \"pass\"}]",
                 "--watched-only"),
@@ -181,10 +188,110 @@ Test(drill_record, fails_if_something_stays_down_that_recovers_in_the_simulation
                "Events and alarms were still unavailable when the drill ended.");
 }
 
+#define NO_CHANGES "if .probe and .from_ms > 2000 then {probe, from_ms, to_ms} else . end"
+
 Test(drill_record, does_not_pass_if_its_steps_had_no_effect)
 {
-    expect_has(polled("if .probe and .from_ms > 2000 then {probe, from_ms, to_ms} else . end", ""),
-               4, "No poll shows any change", "In the simulation, log-in is unavailable for ");
+    expect_has(polled(NO_CHANGES, ""), 4,
+               "N1 changes its state, as in the simulation. No poll shows",
+               "In the simulation, log-in is unavailable for ");
+    /* Another node was restarted, so all else has changed. */
+    expect_has(polled("if .states then .states.\"node/N1\" = \"Up\" else . end", ""), 4,
+               "check that step 1 was performed on it");
+    /* That can't be seen while no node answers. */
+    expect_status(
+        polled("if .states then .states.\"node/N1\" = \"Up\" else . end | if .probe == "
+               "\"Cluster\" and .from_ms > 200000 then {probe, from_ms, to_ms, unknown: \"x\"} "
+               "else . end",
+               ""),
+        0);
+}
+
+/* The record without any change in its polls, for a scenario with this action in place of its own.
+ */
+static const char *calm(const char *action, const char *options)
+{
+    return formatted(
+        "(head -n 1 " RECORD "; sed -n 2p " RECORD " | jq -c '.actions[0] = {id: \"fault\", "
+        "at: \"10m\", %s} | .expect = [{client: \"API\", is: \"working\", atEnd: true}] | "
+        ".design.Targets.Recording = \"9m\"'; tail -n +3 " RECORD " | jq -c '" NO_CHANGES
+        "') >r.jsonl; @ judge r.jsonl --watched-only --width 300 %s",
+        action, options);
+}
+
+Test(drill_record, needs_an_effect_of_a_step_whose_own_part_is_not_watched)
+{
+    expect_has(calm("do: \"FailDisk\", disk: \"Data\"", ""), 4, "No poll shows that effect");
+}
+
+Test(drill_record, says_what_it_cannot_see)
+{
+    static const char recorder[] = "do: \"PowerLoss\", computer: \"REC1\"";
+    expect_has(calm(recorder, "--details"), 0, "The target for Recording was not measured.",
+               "No probe can show whether the steps had their effect.", "to be checked by hand",
+               "Recording, Recording Server REC1");
+    expect_has("@ judge r.jsonl " RECORD " --watched-only --report r.md --short >o; cat r.md", 0,
+               "expectations are left out", "Test 1: The target for Recording was not measured.",
+               "Test 2: Not met: Log in is unavailable");
+    expect_has(drill("{'at':'10m','do':'PowerLoss','computer':'REC1'}", "--laboratory"), 0,
+               "No probe sees an effect");
+    expect_lacks(drill(KILL "}", ""), 0, "Wrote drill.ps1", "No probe sees an effect");
+}
+
+Test(drill_record, does_not_take_a_broken_probe_for_a_service_that_stays_down)
+{
+    expect_that(
+        formatted("%s; echo status $?",
+                  polled("if .probe == \"LogIn\" and .from_ms > 60000 then {probe, from_ms, to_ms, "
+                         "unknown: \"HTTP 404\"} else . end",
+                         "")),
+        .has = {"status 4", "The probe LogIn failed in "},
+        .lacks = {"still unavailable", "did not return"});
+}
+
+/* Begins r.jsonl as the script in drill.ps1 would. */
+#define BEGIN_RECORD                                                                               \
+    "(head -n 1 " RECORD                                                                           \
+    "; sed -n \"s/''/'/g; s/.*Invoke-Drill '\\(.*\\)')/\\1/p\" drill.ps1) >r.jsonl; "
+
+Test(drill_record, is_compared_with_a_simulation_at_the_time_of_day_of_its_scenario)
+{
+    /* The certificate has expired by the first step, but not half an hour after the start. */
+    expect_status("@ drill " CS_SOURCE_DIR
+                  "/scenarios/xprotect-certificates/xp-certificate-expires.json --laboratory",
+                  0);
+    expect_has(
+        BEGIN_RECORD
+        "jq -nc '{probe: \"LogIn\", from_ms: 0, to_ms: 0, works: {\"client/Log in\": true}}, "
+        "{step: \"boot\", from_ms: 1000, to_ms: 1000}, {step: \"move\", from_ms: 600000, to_ms: "
+        "600000}, "
+        "{end: \"stopped\", to_ms: 900000}' >>r.jsonl; "
+        "@ judge r.jsonl --json >o; jq -c '.services[0].simulated' o",
+        0, "\"most_us\":null");
+}
+
+Test(drill_record, says_that_a_failure_may_be_due_to_late_steps)
+{
+    static const char two_steps[] =
+        "(head -n 1 " RECORD "; sed -n 2p " RECORD
+        " | jq -c '.actions += [{id: \"b\", at: \"%s\", do: "
+        "\"Start-ClusterGroup\", group: \"SQL Server\", mayHaveNoEffect: true}]'; sed "
+        "'1,2d;$d' " RECORD
+        "; echo '{\"step\":\"b\",\"from_ms\":250000,\"to_ms\":250000}'; tail -n 1 " RECORD
+        ") | @ judge - --width 300";
+    expect_has(formatted(two_steps, "12m"), 1, "The steps took 2 min ");
+    expect_lacks(formatted(two_steps, "14m"), 1, "FAILED", "The steps took");
+}
+
+Test(drill_record, saves_the_design_without_what_the_test_has_changed)
+{
+    static const char changing[] = KILL
+        "}],'changes':{'Cluster.SameSubnetThreshold':15},'targets':{'API':'9m'},'expect':[";
+    expect_status(drill(changing, ""), 0);
+    expect_has(BEGIN_RECORD "@ judge r.jsonl --save-design m.json --json", 4, "more than 9 min");
+    expect_is("jq -c '[.Cluster.SameSubnetThreshold, .Targets]' m.json", 0, "[null,null]\n");
+    expect_lacks(drill(changing, "-o - --set Cluster.SameSubnetThreshold=12"), 0,
+                 "\"SameSubnetThreshold\":12", "\"changes\"");
 }
 
 Test(drill_record, shows_the_longest_outage_beside_a_target_that_their_total_exceeds)
@@ -194,6 +301,8 @@ Test(drill_record, shows_the_longest_outage_beside_a_target_that_their_total_exc
                       ""),
                0, "unavailable twice, for 5 min ",
                "longest single outage, which lasted 3 min 58 s");
+    expect_has("@ judge r.jsonl --details --width 300", 0, "Its 2 outages lasted 5 min ",
+               "The longest of its 2 outages lasted 3 min 58 s");
 }
 
 Test(drill_record, says_that_it_has_no_polls)

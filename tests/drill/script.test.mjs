@@ -157,6 +157,16 @@ test('a tester confirms each step, and Ctrl-C leaves a record that can be judged
     assert.deepEqual([exit, complete], [4, false]);
 });
 
+test('the record says that a node was drained before its restart', async () => {
+    const restart = { id: 'restart', at: '10m', do: 'Restart-Computer', node: 'N1' };
+    const folder = prepare({ until: '10m2s', actions: [restart] });
+    clustersim(folder, 'drill', 'test.json');
+    const { status, output } = await (await start(folder, {})).ended;
+    assert.equal(status, 0, output);
+    clustersim(folder, 'judge', 'record.jsonl', '--report', 'report.md');
+    assert.match(readFileSync(join(folder, 'report.md'), 'utf8'), /moved the roles off N1 first/);
+});
+
 test('a step waits until the polls show its condition', async () => {
     const when = { client: 'Log in', is: 'not working' };
     const second = { id: 'second', when, ...HARMLESS };

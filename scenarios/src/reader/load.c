@@ -235,6 +235,15 @@ struct cs_input cs_input_of_design(struct cs_arena *arena, const struct cs_load_
     return input;
 }
 
+static bool sets_design(const struct load *load)
+{
+    bool sets = false;
+    for (size_t i = 0; i < load->n_sets; i++) {
+        sets = sets || !cs_override_is_scenarios(&load->sets[i]);
+    }
+    return sets;
+}
+
 static const struct cs_scenario *load_scenario(struct load *load, cJSON *root, const char *file)
 {
     struct cs_reader *reader = &load->reader;
@@ -246,6 +255,9 @@ static const struct cs_scenario *load_scenario(struct load *load, cJSON *root, c
     cJSON *design_root = design_of(load, root, file, &design_file);
     struct cs_design *design = NULL;
     if (cJSON_IsObject(design_root)) {
+        if (load->request->base_tree != NULL && !sets_design(load)) {
+            *load->request->base_tree = cs_json_save(reader->json, design_root, reader->arena);
+        }
         apply_changes(load, root, design_root);
         apply_targets(load, root, design_root);
         apply_sets(load, design_root, false, false);

@@ -17,13 +17,14 @@ struct cs_load_request {
     const struct cs_input *input;
     const struct cs_input *design; /* used if the scenario names this file; may be NULL */
     enum cs_source_type type;
-    const struct cs_load_options *options; /* may be NULL */
-    struct cs_changes changes;             /* after those of the options */
-    const struct cs_what_if *what_if;      /* the scenario to make for a design; NULL: none */
-    bool design_changes_only;              /* skip changes of a scenario's members */
-    uint64_t *fingerprint;                 /* takes that of the design; may be NULL */
-    const struct cs_json_saved **tree;     /* takes the design's, with all changes; may be NULL */
-    const struct cs_json_saved **own_tree; /* the same of the file itself */
+    const struct cs_load_options *options;  /* may be NULL */
+    struct cs_changes changes;              /* after those of the options */
+    const struct cs_what_if *what_if;       /* the scenario to make for a design; NULL: none */
+    bool design_changes_only;               /* skip changes of a scenario's members */
+    uint64_t *fingerprint;                  /* takes that of the design; may be NULL */
+    const struct cs_json_saved **tree;      /* takes the design's, with all changes; may be NULL */
+    const struct cs_json_saved **own_tree;  /* the same of the file itself */
+    const struct cs_json_saved **base_tree; /* as cs_source_base_tree gives it; may be NULL */
 };
 
 struct cs_loaded {

@@ -122,22 +122,27 @@ void cs_scenario_save(const struct cs_source *source, const char *members, struc
 
 void cs_scenario_save_line(const struct cs_source *source, const char *title, struct cs_text *out)
 {
-    /* The design has what these say. */
-    static const char *const applied[] = {"$schema", "title", "design", "changes", "targets"};
+    static const char *const replaced[] = {"$schema", "title", "design"};
+    static const char *const of_design[] = {"changes", "targets"};
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
     struct cs_json *json = cs_json_new(arena);
     const struct cs_json_saved *tree = cs_source_own_tree(arena, source);
+    const struct cs_json_saved *base = cs_source_base_tree(arena, source);
     CS_ASSERT(tree != NULL);
     const cJSON *scenario = cs_json_restore(json, tree, "");
     const cJSON *own = cs_json_member(scenario, "title");
     cs_json_begin(out, NULL, "{");
     cs_json_text(out, "title", cJSON_IsString(own) ? own->valuestring : title);
     for (const cJSON *member = scenario->child; member != NULL; member = member->next) {
-        if (!cs_is_one_of(member->string, applied, CS_LEN(applied))) {
+        if (!cs_is_one_of(member->string, replaced, CS_LEN(replaced)) &&
+            (base != NULL || !cs_is_one_of(member->string, of_design, CS_LEN(of_design)))) {
             cs_value_save(member, member->string, out);
         }
     }
-    put_design(out, "design", design_of(arena, json, source, CS_NO_CHANGES), NULL);
+    put_design(out, "design",
+               base != NULL ? cs_json_restore(json, base, "")
+                            : design_of(arena, json, source, CS_NO_CHANGES),
+               NULL);
     cs_text_puts(out, "}");
     cs_json_free(json);
     cs_arena_free(arena);

@@ -25,7 +25,8 @@ void cs_tree_save(const cJSON *design, const char *schema, struct cs_text *out);
 void cs_scenario_save(const struct cs_source *source, const char *members, struct cs_text *out);
 
 /* Adds the source's scenario, which must load, on one line that needs no other file. It gets
- * `title` if it has none. */
+ * `title` if it has none. Its changes stay apart from its design if cs_source_base_tree has that.
+ */
 void cs_scenario_save_line(const struct cs_source *source, const char *title, struct cs_text *out);
 
 #endif

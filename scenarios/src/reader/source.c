@@ -245,6 +245,15 @@ const struct cs_json_saved *cs_source_own_tree(struct cs_arena *arena,
     return load(arena, &request, NULL).design == NULL ? NULL : tree;
 }
 
+const struct cs_json_saved *cs_source_base_tree(struct cs_arena *arena,
+                                                const struct cs_source *source)
+{
+    const struct cs_json_saved *tree = NULL;
+    struct cs_load_request request = request_of(source, CS_NO_CHANGES);
+    request.base_tree = &tree;
+    return load(arena, &request, NULL).design == NULL ? NULL : tree;
+}
+
 uint64_t cs_source_fingerprint(const struct cs_source *source)
 {
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);

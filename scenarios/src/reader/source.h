@@ -100,6 +100,11 @@ cs_source_tree(struct cs_arena *arena, const struct cs_source *source, struct cs
 CS_MUST_USE const struct cs_json_saved *cs_source_own_tree(struct cs_arena *arena,
                                                            const struct cs_source *source);
 
+/* The tree of a scenario's design before its "changes" and "targets". Also NULL if the source's
+ * options change the design, because those changes can build on the scenario's. */
+CS_MUST_USE const struct cs_json_saved *cs_source_base_tree(struct cs_arena *arena,
+                                                            const struct cs_source *source);
+
 /* A digest of the design's members that is the same in every version; 0: it doesn't load. */
 uint64_t cs_source_fingerprint(const struct cs_source *source);
 

@@ -1,0 +1,126 @@
+/* The expectations of a drill in lists and tables. */
+#include <string.h>
+
+#include "reports/drill/parts.h"
+
+#define SAY CS_DRILL_SAY
+
+enum cs_ink cs_drill_ink(enum cs_verdict verdict)
+{
+    return verdict == CS_VERDICT_FAIL   ? CS_INK_BAD
+           : verdict == CS_VERDICT_PASS ? CS_INK_GOOD
+                                        : CS_INK_DOUBT;
+}
+
+static void add_result(struct cs_document *document, const struct cs_polled_verdict *verdict)
+{
+    const enum cs_fixed_text failure = verdict->is_target ? CS_T_DRILL_MISSED : CS_T_DRILL_NOT_MET;
+    cs_doc_add(document,
+               cs_doc_fixed(document, verdict->verdict == CS_VERDICT_FAIL   ? failure
+                                      : verdict->verdict == CS_VERDICT_PASS ? CS_T_DRILL_MET
+                                                                            : CS_T_DRILL_OPEN),
+               cs_drill_ink(verdict->verdict), 0);
+}
+
+static const char *problem_text(const struct cs_document *document,
+                                const struct cs_polled_verdict *verdict)
+{
+    return SAY(document,
+               verdict->verdict == CS_VERDICT_FAIL ? CS_T_DRILL_ITEM_FAILED : CS_T_DRILL_ITEM_OPEN,
+               {"expected", cs_doc_without_types(document, verdict->expected)},
+               {"found", cs_doc_sentence(document, verdict->found)});
+}
+
+const char *cs_drill_first_problem(const struct cs_document *document,
+                                   const struct cs_measurement *measurement)
+{
+    const struct cs_polled_judgement *all = measurement->judgement;
+    const enum cs_verdict worst = all->of[CS_VERDICT_FAIL] > 0 ? CS_VERDICT_FAIL
+                                                               : CS_VERDICT_UNDECIDED;
+    for (const struct cs_polled_verdict *it = all->list; it < all->list + all->count; it++) {
+        if (it->verdict == worst && it->is_watched && !it->fail_expected) {
+            return problem_text(document, it);
+        }
+    }
+    return NULL;
+}
+
+void cs_drill_expectations(struct cs_document *document, const struct cs_measurement *measurement,
+                           bool all)
+{
+    static const enum cs_verdict order[] = {CS_VERDICT_FAIL, CS_VERDICT_UNDECIDED, CS_VERDICT_PASS};
+    const struct cs_polled_judgement *judgement = measurement->judgement;
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_DRILL_EXPECTED), CS_ALIGN_START, 3},
+        {cs_doc_fixed(document, CS_T_DRILL_RESULT), CS_ALIGN_START, 0},
+        {cs_doc_fixed(document, CS_T_DRILL_FOUND), CS_ALIGN_START, 2}};
+    if (all) {
+        cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    } else {
+        cs_doc_list(document);
+    }
+    for (size_t k = 0; k < CS_LEN(order) - !all; k++) {
+        for (const struct cs_polled_verdict *it = judgement->list;
+             it < judgement->list + judgement->count; it++) {
+            if (it->verdict != order[k] || !it->is_watched || (!all && it->fail_expected)) {
+                continue;
+            }
+            if (all) {
+                cs_doc_add(document, cs_doc_without_types(document, it->expected), CS_INK_PLAIN, 0);
+                add_result(document, it);
+                cs_doc_add(document, cs_doc_sentence(document, it->found), CS_INK_PLAIN, 0);
+            } else {
+                cs_doc_add(document, problem_text(document, it), cs_drill_ink(it->verdict), 0);
+            }
+        }
+    }
+    (void)cs_doc_drop_if_empty(document);
+}
+
+/* What is expected of several subjects. */
+struct row {
+    const char *expected;
+    struct cs_text names;
+};
+
+void cs_drill_unwatched(struct cs_document *document, const struct cs_measurement *measurement)
+{
+    const struct cs_polled_judgement *all = measurement->judgement;
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_DRILL_EXPECTED), CS_ALIGN_START, 2},
+        {cs_doc_fixed(document, CS_T_DRILL_APPLIES_TO), CS_ALIGN_START, 3}};
+    struct cs_map *seen = cs_map_new(document->arena, all->count + 1);
+    struct cs_map *places = cs_map_new(document->arena, all->count + 1);
+    struct row *rows = CS_NEW_ARRAY(document->arena, struct row, all->count + 1);
+    size_t count = 0;
+    for (const struct cs_polled_verdict *it = all->list; it < all->list + all->count; it++) {
+        if (it->is_watched || cs_map_find(seen, it->expected, 0) != 0) {
+            continue;
+        }
+        cs_map_put(seen, it->expected, 1);
+        const char *name = it->expect->subject == NULL ? "" : cs_story_name(it->expect->subject);
+        const size_t length = strlen(name);
+        const bool has_name = strncmp(it->expected, name, length) == 0 &&
+                              it->expected[length] == ' ';
+        const char *expected = it->expected + (has_name ? length + 1 : 0);
+        const size_t place = (size_t)cs_map_find(places, expected, (int64_t)count);
+        if (place == count) {
+            cs_map_put(places, expected, (int64_t)place);
+            rows[count++].expected = expected;
+        }
+        if (has_name) {
+            cs_text_printf(&rows[place].names, "%s%s", rows[place].names.length == 0 ? "" : "; ",
+                           name);
+        }
+    }
+    if (count > 0) {
+        cs_doc_table(document, cs_doc_fixed(document, CS_T_DRILL_BY_HAND), columns,
+                     CS_LEN(columns));
+    }
+    for (size_t i = 0; i < count; i++) {
+        cs_doc_add(document,
+                   cs_doc_sentence(document, cs_doc_without_types(document, rows[i].expected)),
+                   CS_INK_PLAIN, 0);
+        cs_doc_add(document, cs_text_keep(document->arena, &rows[i].names), CS_INK_PLAIN, 0);
+    }
+}
