@@ -191,20 +191,24 @@ static size_t count_without(const struct samples *samples, const struct cs_poll_
     return count;
 }
 
-/* By series, the flags that all runs have, also that of the scenario as it is written. */
-static const unsigned *common_courses(struct cs_arena *arena, const struct samples *samples)
+/* By series: it ends well in all runs, also in that of the scenario as it is written; it changes in
+ * 90 % of them. A rare fast restart must not excuse a drill in which nothing happened. */
+static const unsigned *usual_courses(struct cs_arena *arena, const struct samples *samples)
 {
     const struct cs_measurement *measurement = samples->measurement;
     const struct cs_polls *polls = measurement->polls;
     const struct cs_outages *written = cs_outages_find(measurement->simulated);
-    unsigned *common = CS_NEW_ARRAY(arena, unsigned, polls->n_series + 1);
+    unsigned *usual = CS_NEW_ARRAY(arena, unsigned, polls->n_series + 1);
     for (size_t i = 0; i < polls->n_series; i++) {
-        common[i] = cs_watched_course(written, &polls->series[i], polls->interval);
-        for (size_t run = 0; run < measurement->runs; run++) {
-            common[i] &= samples->courses[i * measurement->runs + run];
+        const struct cs_poll_series *it = &polls->series[i];
+        if (count_without(samples, it, CS_WATCHED_ENDS_WELL) == 0) {
+            usual[i] = cs_watched_course(written, it, polls->interval) & CS_WATCHED_ENDS_WELL;
+        }
+        if (count_without(samples, it, CS_WATCHED_CHANGES) <= measurement->runs / 10) {
+            usual[i] |= CS_WATCHED_CHANGES;
         }
     }
-    return common;
+    return usual;
 }
 
 static bool simulate(struct cs_arena *arena, struct cs_measurement *measurement,
@@ -236,7 +240,7 @@ static bool simulate(struct cs_arena *arena, struct cs_measurement *measurement,
             times[runs / TAILS],
             lasting > runs / TAILS ? CS_NEVER : times[runs - 1 - runs / TAILS]};
     }
-    cs_surprises_add(arena, measurement, scenario, common_courses(arena, &samples));
+    cs_surprises_add(arena, measurement, scenario, usual_courses(arena, &samples));
     return true;
 }
 

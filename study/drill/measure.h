@@ -31,7 +31,7 @@ unsigned cs_watched_course(const struct cs_outages *run, const struct cs_poll_se
                            cs_time interval);
 
 /* Adds to the judgement of a measurement, and sets its `hides_effect`. `courses`, by series: the
- * flags that all simulated runs have. */
+ * flags that the simulated runs agree on. */
 void cs_surprises_add(struct cs_arena *arena, struct cs_measurement *measurement,
                       const struct cs_scenario *scenario, const unsigned *courses);
 

@@ -223,12 +223,60 @@ Test(drill_trip, verdicts_on_polls_agree_with_the_trace_and_need_only_a_margin)
     cr_expect_gt(despite_gaps, decided / 2);
 }
 
-/* ---- Durations ---- */
+/* ---- Beside the simulation ---- */
 
 static const struct cs_measurement *measured(struct cs_arena *arena, const struct cs_polls *polls,
                                              const struct cs_scenario *scenario)
 {
     return cs_measure(arena, polls, scenario, false, &cs_serial_workers);
+}
+
+static bool doubts_effect(const struct cs_measurement *measurement)
+{
+    const struct cs_polled_judgement *all = measurement->judgement;
+    return cs_same_text(all->list[all->count - 1].expect->rule, "effect");
+}
+
+/* The same polls, but the node, role or resource of this id keeps its first state. */
+static const struct cs_polls *untouched(struct cs_arena *arena, const struct cs_polls *polls,
+                                        const char *id)
+{
+    struct cs_polls *copy = CS_COPY_ARRAY(arena, polls, 1);
+    copy->series = CS_COPY_ARRAY(arena, polls->series, polls->n_series);
+    struct cs_poll_series *series =
+        &copy->series[cs_polls_series(polls, id, CS_POLLED_STATE) - polls->series];
+    struct cs_poll_stretch *only = CS_COPY_ARRAY(arena, series->list, 1);
+    only->last = (struct cs_moment){polls->end, polls->end};
+    series->list = only;
+    series->count = 1;
+    series->reaches_end = true;
+    return copy;
+}
+
+Test(drill_trip, the_effect_of_a_step_is_doubted_only_if_its_part_did_not_change)
+{
+    enum { FEW = 24 };
+    size_t doubted = 0;
+    for (uint64_t seed = 1; seed <= FEW; seed++) {
+        struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+        const struct cs_scenario *scenario = generated(arena, seed);
+        const struct cs_variant real = {.scenario = scenario, .replication = 1000};
+        const struct cs_polls *polls = cs_test_poll(
+            arena, &cs_drill_plan_make(arena, scenario, true)->probes,
+            cs_variant_story(arena, &real), (struct cs_test_polling){.interval = CS_SECOND});
+        cr_expect_not(doubts_effect(measured(arena, polls, scenario)), "seed %" PRIu64, seed);
+        const struct cs_action_spec *fault = scenario->actions;
+        if (fault->verb != CS_V_HANG_SERVICE && fault->disk == CS_NONE &&
+            fault->network == CS_NONE) {
+            const char *id =
+                cs_records_of(cs_variant_story(arena, &real), CS_KIND_ACTION).list[0]->object;
+            cr_expect(doubts_effect(measured(arena, untouched(arena, polls, id), scenario)),
+                      "seed %" PRIu64 ": %s", seed, id);
+            doubted++;
+        }
+        cs_arena_free(arena);
+    }
+    cr_expect_gt(doubted, FEW / 2);
 }
 
 Test(drill_trip, a_slow_start_fails_and_is_simulated_once_it_is_saved)
