@@ -27,8 +27,8 @@ int cs_output_summary(const struct cs_suite *suite);
 struct cs_suite_case cs_output_error_case(struct cs_arena *arena, const char *name,
                                           const char *error, int status);
 
-/* After a `test` that could not run: replaces the JUnit and TAP files of an earlier `test` with
- * ones that report the error, because build servers would read the earlier result. */
+/* After a `test` or `judge` that could not run: replaces the JUnit and TAP files of an earlier one
+ * with files that report the error, because build servers would read the earlier result. */
 void cs_output_replace_stale(const struct cs_args *args, const char *error, int status);
 
 #endif

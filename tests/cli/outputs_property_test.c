@@ -29,13 +29,14 @@ enum { LINES = SIZED(1500, 190), WORDS = 24, FILES = 256 };
             "mkdir export; cp " CS_SOURCE_DIR                                                      \
             "/docs/example-export/configuration.json " CS_SOURCE_DIR                               \
             "/docs/example-export/events.jsonl export; "                                           \
+            "cp " CS_SOURCE_DIR "/docs/example-drill/record.jsonl .; "                             \
             "@ run all/good.json --runs 1 --trace t.jsonl --report r.md --report r.json && "       \
             "@ campaign plan.json --years 2 --part part && "                                       \
             "@ test all --update --junit j.xml --tap t.tap && mkdir .saved && cp -a ./* .saved; "  \
             "pwd >&2"
 
 /* The files that people maintain come first. */
-enum { AUTHORED = 11 };
+enum { AUTHORED = 12 };
 static const char *const paths[] = {"all/good.json",
                                     "all/other.json",
                                     "designs/d.json",
@@ -47,6 +48,7 @@ static const char *const paths[] = {"all/good.json",
                                     "all/golden/good.story",
                                     "export/configuration.json",
                                     "export/events.jsonl",
+                                    "record.jsonl",
                                     "logo.svg",
                                     "offer.docx",
                                     "notes.md",
@@ -114,6 +116,9 @@ static const char *operand(const struct line *line, size_t place)
         const char *second = strchr(words, ' ');
         words = second != NULL && below(2) == 0 ? second + 1 : words;
         return cs_arena_text(line->arena, words, strcspn(words, " "));
+    }
+    if (place == 0 && line->command == &cs_command_judge && below(4) > 0) {
+        return "record.jsonl";
     }
     for (size_t i = 0; i < CS_LEN(kinds) && place == 0; i++) {
         if (strstr(line->command->operands, kinds[i][0]) != NULL && below(8) > 0) {
@@ -277,17 +282,32 @@ static bool is_output(const struct line *line, const char *path)
     return output;
 }
 
+static bool is_junit(const struct line *line, const char *path)
+{
+    for (size_t i = 2; i < line->count; i++) {
+        if (cs_same_text(line->options[i], "junit") && strcmp(line->words[i], path) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool may_change(const struct line *line, int status, const char *path, bool existed)
 {
     bool is_test = line->command == &cs_command_test;
-    bool ran = status == 0 || status == 1 || status == 4 || (is_test && cs_file_size(".out") > 0);
+    bool is_judged = line->command == &cs_command_judge && is_junit(line, path);
+    /* An invalid file among valid ones is an error case in JUnit. */
+    bool ran = status == 0 || status == 1 || status == 4 || (is_test && cs_file_size(".out") > 0) ||
+               (is_judged && strcmp(line->words[2], "record.jsonl") == 0 &&
+                line->words[3][0] != '-');
     if (!existed) {
         return ran || status == 3;
     }
     if (is_authored(path)) {
         return ran && has_word(line, "--force") && is_output(line, path);
     }
-    bool is_stale = is_test && (strcmp(path, "j.xml") == 0 || strcmp(path, "t.tap") == 0);
+    bool is_stale = (is_test || is_judged) &&
+                    (strcmp(path, "j.xml") == 0 || strcmp(path, "t.tap") == 0);
     return is_stale || (ran && is_output(line, path));
 }
 
