@@ -22,13 +22,65 @@ static void add_result(struct cs_document *document, const struct cs_polled_verd
                cs_drill_ink(verdict->verdict), 0);
 }
 
+/* The oracle's clause without the name of its subject; NULL if it does not begin with that name. */
+static const char *predicate_of(const struct cs_polled_verdict *verdict)
+{
+    if (verdict->expect->subject == NULL) {
+        return NULL;
+    }
+    const char *name = cs_story_name(verdict->expect->subject);
+    const size_t length = strlen(name);
+    return strncmp(verdict->expected, name, length) == 0 && verdict->expected[length] == ' '
+               ? verdict->expected + length + 1
+               : NULL;
+}
+
+/* The oracle's words in the form that agrees with the service of the verdict. NULL if the verdict
+ * is on something else, or the words need no such form. */
+static const char *agreeing(const struct cs_document *document,
+                            const struct cs_polled_verdict *verdict, const char *words)
+{
+    static const struct {
+        const char *start;
+        enum cs_fixed_text text;
+    } forms[] = {{"is ", CS_T_DRILL_SERVICE_IS},
+                 {"has ", CS_T_DRILL_SERVICE_HAS},
+                 {"it was ", CS_T_DRILL_SERVICE_WAS}};
+    const char *subject = verdict->expect->subject;
+    if (words == NULL || subject == NULL || !cs_is_part(subject, CS_PT_CLIENT)) {
+        return NULL;
+    }
+    for (size_t i = 0; i < CS_LEN(forms); i++) {
+        const size_t length = strlen(forms[i].start);
+        if (strncmp(words, forms[i].start, length) == 0) {
+            return SAY(document, forms[i].text, {"name", cs_story_name(subject)},
+                       {"rest", words + length});
+        }
+    }
+    return NULL;
+}
+
+static const char *expected_text(const struct cs_document *document,
+                                 const struct cs_polled_verdict *verdict)
+{
+    const char *text = agreeing(document, verdict, predicate_of(verdict));
+    return text != NULL ? text : cs_doc_without_types(document, verdict->expected);
+}
+
+static const char *found_text(const struct cs_document *document,
+                              const struct cs_polled_verdict *verdict)
+{
+    const char *text = agreeing(document, verdict, verdict->found);
+    return text != NULL ? text : cs_doc_sentence(document, verdict->found);
+}
+
 static const char *problem_text(const struct cs_document *document,
                                 const struct cs_polled_verdict *verdict)
 {
     return SAY(document,
                verdict->verdict == CS_VERDICT_FAIL ? CS_T_DRILL_ITEM_FAILED : CS_T_DRILL_ITEM_OPEN,
-               {"expected", cs_doc_without_types(document, verdict->expected)},
-               {"found", cs_doc_sentence(document, verdict->found)});
+               {"expected", expected_text(document, verdict)},
+               {"found", found_text(document, verdict)});
 }
 
 const char *cs_drill_first_problem(const struct cs_document *document,
@@ -66,9 +118,9 @@ void cs_drill_expectations(struct cs_document *document, const struct cs_measure
                 continue;
             }
             if (all) {
-                cs_doc_add(document, cs_doc_without_types(document, it->expected), CS_INK_PLAIN, 0);
+                cs_doc_add(document, expected_text(document, it), CS_INK_PLAIN, 0);
                 add_result(document, it);
-                cs_doc_add(document, cs_doc_sentence(document, it->found), CS_INK_PLAIN, 0);
+                cs_doc_add(document, found_text(document, it), CS_INK_PLAIN, 0);
             } else {
                 cs_doc_add(document, problem_text(document, it), cs_drill_ink(it->verdict), 0);
             }
@@ -98,19 +150,16 @@ void cs_drill_unwatched(struct cs_document *document, const struct cs_measuremen
             continue;
         }
         cs_map_put(seen, it->expected, 1);
-        const char *name = it->expect->subject == NULL ? "" : cs_story_name(it->expect->subject);
-        const size_t length = strlen(name);
-        const bool has_name = strncmp(it->expected, name, length) == 0 &&
-                              it->expected[length] == ' ';
-        const char *expected = it->expected + (has_name ? length + 1 : 0);
+        const char *predicate = predicate_of(it);
+        const char *expected = predicate == NULL ? it->expected : predicate;
         const size_t place = (size_t)cs_map_find(places, expected, (int64_t)count);
         if (place == count) {
             cs_map_put(places, expected, (int64_t)place);
             rows[count++].expected = expected;
         }
-        if (has_name) {
+        if (predicate != NULL) {
             cs_text_printf(&rows[place].names, "%s%s", rows[place].names.length == 0 ? "" : "; ",
-                           name);
+                           cs_story_name(it->expect->subject));
         }
     }
     if (count > 0) {

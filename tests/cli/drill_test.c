@@ -109,12 +109,14 @@ Test(drill, is_named_by_a_test_plan_that_leaves_out_the_actions_of_a_scenario)
 Test(drill_record, fails_for_a_slow_start_and_gives_the_design_that_has_it)
 {
     expect_has("@ judge " RECORD " --junit j.xml --report r.md --save-design m.json --width 300", 1,
-               "FAILED: 2 of ", "Not met: Log in is unavailable for at most 3 min 30 s",
+               "FAILED: 2 of ", "Not met: Log-in is unavailable for at most 3 min 30 s",
+               "alarms are unavailable for at most 4 min 10 s. They were unavailable for",
                "That is longer than in the simulation");
     expect_has("xmllint j.xml", 0, "<failure type=\"expectation\" message=\"Log in is unavailable");
     expect_that("cat r.md",
                 .has = {"Simulated (90 %)", "This record is constructed", "Step 1: N1",
-                        "The test failed.", "moved the roles off N1 first"},
+                        "The test failed.", "moved the roles off N1 first",
+                        "Log-in has no outage of more than 5 min"},
                 .lacks = {"Simulation result", "Recording continues"});
     expect_is("jq -r '.XProtect.Components[0].StartTime.provenance' m.json", 0, "measured\n");
     expect_has("(head -n 1 " RECORD "; sed -n 2p " RECORD " | jq -c --slurpfile d m.json "
@@ -157,7 +159,7 @@ Test(drill_record, is_judged_by_targets_and_by_times_since_the_real_step)
     expect_has(changed(".expect = [{client: \"Log in\", is: \"working\", at: \"12m\"}, "
                        "{client: \"Log in\", is: \"working\", at: \"15m\"}]",
                        ""),
-               1, "1 of the 3 expectations", "Not met: Log in is available 2 min after step 1");
+               1, "1 of the 3 expectations", "Not met: Log-in is available 2 min after step 1");
 }
 
 /* The record with nothing but a lenient expectation, and with its polls passed through jq. */
@@ -184,7 +186,7 @@ Test(drill_record, fails_if_something_stays_down_that_recovers_in_the_simulation
     expect_has(polled("if .probe == \"Events\" and .from_ms > 350000 then .works = "
                       "{\"client/Events and alarms\": false} else . end",
                       ""),
-               1, "Events and alarms is available at the end",
+               1, "Events and alarms are available at the end",
                "Events and alarms were still unavailable when the drill ended.");
 }
 
@@ -232,7 +234,7 @@ Test(drill_record, says_what_it_cannot_see)
                "Recording, Recording Server REC1");
     expect_has("@ judge r.jsonl " RECORD " --watched-only --report r.md --short >o; cat r.md", 0,
                "expectations are left out", "Test 1: The target for Recording was not measured.",
-               "Test 2: Not met: Log in is unavailable");
+               "Test 2: Not met: Log-in is unavailable");
     expect_has(drill("{'at':'10m','do':'PowerLoss','computer':'REC1'}", "--laboratory"), 0,
                "No probe sees an effect");
     expect_lacks(drill(KILL "}", ""), 0, "Wrote drill.ps1", "No probe sees an effect");
