@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.18)
+cmake_minimum_required(VERSION 4.4)
 set(CMAKE_C_FLAGS_RELEASE "-O2" CACHE STRING "Flags of a release; CS_ASSERT stays on in every build")
 project(clustersim VERSION 1.4.0 LANGUAGES C)
 # A project that adds this one with FetchContent gets the program, and keeps its own settings.

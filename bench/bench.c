@@ -172,7 +172,7 @@ static cs_key key_of(cs_time at, uint64_t order, uint32_t slot)
  * 64 bytes, so that siblings share a line. The earliest is replaced, not taken and put. */
 static double hold_four_heap(uint32_t pending, uint64_t events)
 {
-    static _Alignas(64) cs_key memory[4 * PENDING_MOST + 8];
+    static alignas(64) cs_key memory[4 * PENDING_MOST + 8];
     cs_key *heap = memory + 3;
     memset(memory, 0xff, sizeof memory);
     uint64_t order = 0;
@@ -211,7 +211,7 @@ static double hold_four_heap(uint32_t pending, uint64_t events)
 
 static double hold_winner_tree(uint32_t pending, uint64_t events)
 {
-    static _Alignas(64) cs_key tree[2 * PENDING_MOST];
+    static alignas(64) cs_key tree[2 * PENDING_MOST];
     uint32_t leaves = 2;
     while (leaves < pending) {
         leaves *= 2;

@@ -2,8 +2,6 @@
 #ifndef CS_BENCH_INPUTS_H
 #define CS_BENCH_INPUTS_H
 
-#include <stdbool.h>
-
 #include "sim/base/text.h"
 
 /* Prints an input, for `clustersim-bench --input KIND SIZE`. The kinds:

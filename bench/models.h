@@ -2,8 +2,6 @@
 #ifndef CS_BENCH_MODELS_H
 #define CS_BENCH_MODELS_H
 
-#include <stdbool.h>
-
 #include "scenarios/src/reader/load.h"
 
 /* Prints the table; `repeats` runs of each, of which the median counts. False when a run or the

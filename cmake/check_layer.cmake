@@ -1,5 +1,5 @@
 # Checks the include lines of one layer against the table in CMakeLists.txt.
-cmake_minimum_required(VERSION 3.18)
+cmake_minimum_required(VERSION 4.4)
 
 # The layer that `path` belongs to: the longest folder of LAYERS that it lies below.
 function(layer_of path variable)

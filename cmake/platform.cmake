@@ -1,5 +1,13 @@
 # The libraries and compiler options of each platform.
-set(CMAKE_C_STANDARD 11)
+set(LEAST_GNU 16)
+set(LEAST_Clang 22)
+# Emscripten reports its own clang, which tools/build-page replaces.
+if(NOT EMSCRIPTEN AND CMAKE_C_COMPILER_VERSION VERSION_LESS "${LEAST_${CMAKE_C_COMPILER_ID}}")
+  message(FATAL_ERROR "clustersim needs GCC ${LEAST_GNU} or Clang ${LEAST_Clang}, but ${CMAKE_C_COMPILER} "
+          "has version ${CMAKE_C_COMPILER_VERSION}. Name another compiler in CC, and run cmake with --fresh.")
+endif()
+set(CS_COMPILER_ACCEPTED ON CACHE INTERNAL "The scripts configure a build folder anew if it lacks this")
+set(CMAKE_C_STANDARD 23)
 set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_C_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)

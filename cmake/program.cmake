@@ -14,10 +14,12 @@ target_compile_options(clustersim PRIVATE ${STRICT_WARNINGS})
 target_compile_definitions(clustersim PRIVATE CS_VERSION="${PROJECT_VERSION}"
                                               _POSIX_C_SOURCE=200809L)
 if(EMSCRIPTEN)  # a function for the page, which starts each command in a program of its own
+  # Otherwise clang renames main, and Emscripten's linker leaves the program out.
+  target_compile_options(clustersim PRIVATE -ffreestanding)
   target_link_options(clustersim PRIVATE -O2 -sMODULARIZE=1 -sEXPORT_NAME=clustersim -sINVOKE_RUN=0
     -sFORCE_FILESYSTEM=1 -sEXPORTED_RUNTIME_METHODS=callMain,FS -sALLOW_MEMORY_GROWTH=1
     -sINITIAL_MEMORY=67108864 -sMAXIMUM_MEMORY=4294967296 -sTOTAL_STACK=8388608
-    -sENVIRONMENT=web,worker,node -lworkerfs.js)
+    -sENVIRONMENT=web,worker,node -sEXPORTED_FUNCTIONS=_main -lworkerfs.js)
 endif()
 # The program writes its manual page and its completion itself.
 if(NOT CMAKE_CROSSCOMPILING)

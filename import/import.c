@@ -20,7 +20,7 @@ enum {
     NAME_BYTES = 4096
 };
 
-_Static_assert((int)CS_DECODED_LINE_MOST <= (int)CS_LOG_LINE_MOST, "readers rely on the limit");
+static_assert((int)CS_DECODED_LINE_MOST <= (int)CS_LOG_LINE_MOST, "readers rely on the limit");
 
 static const struct cs_log_reader *const readers[] = {&cs_events_reader, &cs_cluster_log_reader,
                                                       &cs_errorlog_reader};

@@ -21,7 +21,7 @@
 #include "models/xprotect/components.h"
 #include "models/xprotect/identity.h"
 
-_Static_assert(CS_CASTS <= CS_MACHINES_MAX, "the kernel needs room for every cast");
+static_assert(CS_CASTS <= CS_MACHINES_MAX, "the kernel needs room for every cast");
 
 /* The words of casts.def. */
 #define NOTHING              ((void)0)

@@ -2,7 +2,6 @@
 #ifndef CS_EVENTS_H
 #define CS_EVENTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct cs_windows_event {

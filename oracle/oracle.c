@@ -271,10 +271,10 @@ const char *cs_case_span(const struct cs_case *of, cs_time duration)
 /* ---- the fold ---- */
 
 enum { RESOURCE_FAILS = CS_OW_TYPES, WITH_INFRASTRUCTURE, WITH_REPLICAS, WAKE_BITS };
-_Static_assert(CS_RESOURCE_FAILS >> RESOURCE_FAILS == 1 &&
-                   CS_WITH_INFRASTRUCTURE >> WITH_INFRASTRUCTURE == 1 &&
-                   CS_WITH_REPLICAS >> WITH_REPLICAS == 1,
-               "the bits of `wakes`");
+static_assert(CS_RESOURCE_FAILS >> RESOURCE_FAILS == 1 &&
+                  CS_WITH_INFRASTRUCTURE >> WITH_INFRASTRUCTURE == 1 &&
+                  CS_WITH_REPLICAS >> WITH_REPLICAS == 1,
+              "the bits of `wakes`");
 
 struct judge {
     struct cs_observed *world;

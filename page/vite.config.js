@@ -91,14 +91,21 @@ function singleFile() {
 
 export default defineConfig({
     plugins: [program(), notices(), wasm(), singleFile()],
-    worker: { format: 'iife', plugins: () => [program()] },
-    esbuild: { jsx: 'automatic', jsxImportSource: 'preact' },
+    worker: {
+        format: 'iife',
+        plugins: () => [program()],
+        // Emscripten's script uses these modules and CommonJS only under Node.js.
+        rolldownOptions: {
+            external: ['crypto', 'fs', 'path'],
+            checks: { commonJsVariableInEsm: false },
+        },
+    },
     build: {
         target: 'es2022',
         emptyOutDir: false,
         modulePreload: false,
         cssCodeSplit: false,
         assetsInlineLimit: Number.MAX_SAFE_INTEGER,
-        rollupOptions: { input: html },
+        rolldownOptions: { input: html },
     },
 });

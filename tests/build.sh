@@ -9,5 +9,6 @@ while [ $# -gt 0 ] && [ "$1" != --target ]; do
     options+=("$1")
     shift
 done
+grep -qs ^CS_COMPILER_ACCEPTED: "$folder/CMakeCache.txt" || options+=(--fresh)
 cmake "${options[@]}"
 cmake --build "$folder" --parallel "$(nproc)" "$@"

@@ -32,12 +32,37 @@ sources_in plain >"$place/wanted" || fail "$(cat "$place/log")"
 sources_in 'c++ (1) [x]' | diff "$place/wanted" - >"$place/out" ||
     fail "in a folder with special characters: $(head -5 "$place/out") $(cat "$place/log")"
 
+# --- A compiler that is too old is named, before any source is compiled ---
+CC=gcc CFLAGS='-U__GNUC__ -D__GNUC__=15' cmake -S "$place/plain" -B "$place/old" -G Ninja >"$place/log" 2>&1
+grep -q 'needs GCC 16 or Clang 22' "$place/log" || fail "with GCC 15: $(cat "$place/log")"
+
+# --- What is too old comes from conda-forge, and nothing else does ---
+# installing GCC CMAKE NODE: with these versions on the machine, installs the packages for the page.
+installing() {
+    fake "$place/versions" cc "echo $1"
+    fake "$place/versions" cmake "echo cmake version $2"
+    fake "$place/versions" node "echo v$3"
+    : >"$place/fetched"
+    rm -rf "$place/plain/build/toolchain"
+    PATH=$place/versions "$place/plain/tools/install-packages" page 2>"$place/log"
+}
+fake "$place/versions" dpkg-query 'printf installed'
+for program in chmod dirname head ln mkdir realpath rm sort; do
+    ln -s "$(command -v $program)" "$place/versions/"
+done
+installing 16.1.0 4.10.0 26.0.0 || fail "with new versions: $(cat "$place/log")"
+installing 12 4.4.0 26.0.0
+[[ $? -eq 3 && $(<"$place/log") = *"gcc 16 is missing"* ]] || fail "without conda: $(cat "$place/log")"
+fake "$place/versions" micromamba "printf '%s ' \"\${*: -1}\" >>'$place/fetched'"
+installing 16 4.3.9 9.0.0
+[ "$(<"$place/fetched")" = "cmake=4.4 nodejs=26 " ] || fail "it fetches: $(cat "$place"/{fetched,log})"
+
 # --- The launcher without dpkg and nproc ---
 tree=$place/plain
 rm -rf "$tree/build"
 # shellcheck disable=SC2016
 fake "$place/bin" cmake '[ "$1" != --build ] || { [ "$4" -gt 0 ] && ln -s /bin/echo "$2/clustersim"; }'
-for program in cat find getconf ln mkdir mv; do
+for program in cat find getconf grep ln mkdir mv; do
     ln -s "$(command -v $program)" "$place/bin/"
 done
 [ "$(PATH=$place/bin "$tree/clustersim" started 2>"$place/log")" = started ] ||

@@ -121,17 +121,17 @@ check(workflows        workflows RUN ${TESTS}/workflows.sh "${OTHER}/actionlint"
 check(formats/page formats+ci NEEDS page-modules RUN node tests/formats/page.test.mjs "${PROGRAM}")
 
 check(arena/gcc   quick RUN ${TESTS}/arena/run gcc)
-check(arena/clang sanitizers+ci RUN ${TESTS}/arena/run clang)
+check(arena/clang sanitizers+ci RUN ${TESTS}/arena/run clang-22)
 
 # At a fixed address, the program starts a quarter faster: the sanitizers' tables need no relocation.
-set(SANITIZED -DCMAKE_C_COMPILER=clang -DCS_SANITIZE=ON -DCMAKE_EXE_LINKER_FLAGS=-no-pie)
+set(SANITIZED -DCMAKE_C_COMPILER=clang-22 -DCS_SANITIZE=ON -DCMAKE_EXE_LINKER_FLAGS=-no-pie)
 build(asan sanitizers "${SOURCE}" ${SANITIZED} -DCMAKE_C_FLAGS_RELEASE=-O1)
 # For few tests, optimising costs more time than it saves.
 list(TRANSFORM READERS PREPEND test_ OUTPUT_VARIABLE programs)
 build(asan-O0 ci-only "${SOURCE}" ${SANITIZED} -DCMAKE_C_FLAGS_RELEASE=-O0 --target clustersim ${programs})
 check(sanitized/library    sanitizers NEEDS asan COST 20 RUN "${OTHER}/asan/clustersim" ${LIBRARY})
 check(sanitized-O0/library ci-only NEEDS asan-O0 COST 40 RUN "${OTHER}/asan-O0/clustersim" ${LIBRARY})
-build(tsan sanitizers "${SOURCE}" -DCMAKE_C_COMPILER=clang -DCS_TESTS=OFF
+build(tsan sanitizers "${SOURCE}" -DCMAKE_C_COMPILER=clang-22 -DCS_TESTS=OFF
       "-DCMAKE_C_FLAGS_RELEASE=-O0 -gline-tables-only" -DCMAKE_C_FLAGS=-fsanitize=thread)
 check(sanitized/random sanitizers NEEDS asan COST 20
       RUN ${TESTS}/oracle/random.sh "${OTHER}/asan/clustersim" 200 5001)
@@ -140,7 +140,7 @@ check(races sanitizers NEEDS tsan COST 60 RUN ${TESTS}/races.sh "${OTHER}/tsan/c
 # Another project builds this one with FetchContent, so that this is tested, too.
 build(gcc-O0 determinism "${SOURCE}/tests/fetch-content" "-DFETCHCONTENT_SOURCE_DIR_CLUSTERSIM=${SOURCE}"
       -DCMAKE_C_COMPILER=gcc -DCMAKE_C_FLAGS_RELEASE=-O0)
-build(clang-O3 determinism "${SOURCE}" -DCMAKE_C_COMPILER=clang -DCS_TESTS=OFF -DCMAKE_C_FLAGS_RELEASE=-O3)
+build(clang-O3 determinism "${SOURCE}" -DCMAKE_C_COMPILER=clang-22 -DCS_TESTS=OFF -DCMAKE_C_FLAGS_RELEASE=-O3)
 check(determinism determinism NEEDS gcc-O0 clang-O3 COST 60 RUN ${TESTS}/determinism.sh "${PROGRAM}"
       "${OTHER}/gcc-O0/_deps/clustersim-build/clustersim" "${OTHER}/clang-O3/clustersim")
 

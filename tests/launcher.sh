@@ -11,8 +11,9 @@ mkdir cmake sim vocabulary models campaign oracle outcome import reports study c
 cp -r "$root/clustersim" "$root/tools" "$root/scenarios" .
 : >cli/main.c
 cat >CMakeLists.txt <<END
-cmake_minimum_required(VERSION 3.18)
+cmake_minimum_required(VERSION 4.4)
 project(stand-in LANGUAGES NONE)
+set(CS_COMPILER_ACCEPTED ON CACHE INTERNAL "")
 add_custom_target(clustersim COMMAND ln -sf [==[$program]==] clustersim VERBATIM)
 END
 
@@ -39,6 +40,16 @@ rm -f "$link"
 touch -d '2000-01-01' build/built
 words=$(./clustersim version 2>&1 >/dev/null) || fail "the start after a change fails"
 [ "$words" = "clustersim: rebuilding after a change" ] || fail "after a change it says: $words"
+
+# A build folder that was configured with an older compiler is configured anew, and no other.
+for accepted in yes no; do
+    echo EARLIER:STRING=kept >>build/CMakeCache.txt
+    [ $accepted = yes ] || sed -i /^CS_COMPILER_ACCEPTED/d build/CMakeCache.txt
+    touch -d '2000-01-01' build/built
+    ./clustersim version >/dev/null 2>&1 || fail "the start with an earlier configuration fails"
+    grep -q ^EARLIER build/CMakeCache.txt && kept=yes || kept=no
+    [ "$kept" = $accepted ] || fail "compiler accepted: $accepted, but configuration kept: $kept"
+done
 
 # Only on a terminal, it counts the steps in one line, which is empty in the end.
 touch cli/main.c

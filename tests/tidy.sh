@@ -14,7 +14,7 @@ trap 'rm -rf "$units"' EXIT
 for header in "${headers[@]}"; do
     printf '#include "%s"\n#include "%s"\n' "$header" "$header" >"$units/${header//\//-}.c"
 done
-if ! found=$(gcc -std=c11 -D_POSIX_C_SOURCE=200809L -Wall -Wextra -Werror -fsyntax-only -I. \
+if ! found=$(gcc -std=c23 -D_POSIX_C_SOURCE=200809L -Wall -Wextra -Werror -fsyntax-only -I. \
     "${packages[@]}" "$units"/*.c 2>&1); then
     echo "a header does not compile alone:"
     head -40 <<<"${found//"$units/"/}"
@@ -38,14 +38,14 @@ lint() {
         echo unchanged
         return
     fi
-    clang-tidy -p build --quiet "$file" 2>&1 && echo "$key" >"$note"
+    clang-tidy-22 -p build --quiet "$file" 2>&1 && echo "$key" >"$note"
 }
 
 # Formatted files have no findings of clang-tidy, as far as the build compiles them.
 mapfile -t formatted < <(formatted_sources)
 [ -e build/compile_commands.json ] || cmake -S . -B build >/dev/null || exit 3
 mkdir -p build/tidy || exit 3
-linter=$({ clang-tidy --version; declare -f lint; sources .clang-tidy | xargs cat .clang-tidy; } | b2sum)
+linter=$({ clang-tidy-22 --version; declare -f lint; sources .clang-tidy | xargs cat .clang-tidy; } | b2sum)
 export linter
 export -f lint
 jq -j --arg root "$PWD/" '
@@ -54,7 +54,7 @@ jq -j --arg root "$PWD/" '
     ' build/compile_commands.json --args "${formatted[@]}" >"$units/commands" || exit 3
 [ -s "$units/commands" ] || { echo "build/compile_commands.json has no file of this folder"; exit 3; }
 found=$(xargs -0 -P "$(nproc)" -n 2 bash -c 'lint "$@"' lint <"$units/commands") ||
-    { grep -vE '^(unchanged$|[0-9]+ warnings? .*generated)' <<<"$found" | head -60; bad=1; }
+    { grep -vE '^(unchanged$|[0-9]+ warnings? .*generated|.* Processing file )' <<<"$found" | head -60; bad=1; }
 echo "clang-tidy: $(grep -cx unchanged <<<"$found") files are unchanged since they passed"
 
 # Scripts are without warnings.

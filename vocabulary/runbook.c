@@ -1,7 +1,7 @@
 /* vocabulary/runbook.c: see runbook.h. */
 #include "vocabulary/runbook.h"
 
-_Static_assert(CS_TASKS <= 8 * sizeof(cs_task_set), "a set has a bit for each task");
+static_assert(CS_TASKS <= 8 * sizeof(cs_task_set), "a set has a bit for each task");
 
 const struct cs_task_row cs_tasks[CS_TASKS] = {
 #define TASK(id, name, verb, type, ...) {name, CS_V_##verb, CS_TASK_##type},

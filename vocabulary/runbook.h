@@ -13,7 +13,7 @@ enum cs_task_id {
 
 /* A bit for each task. */
 typedef uint16_t cs_task_set;
-_Static_assert(CS_TASKS <= 16, "cs_task_set needs more bits");
+static_assert(CS_TASKS <= 16, "cs_task_set needs more bits");
 
 enum cs_task_type {
     CS_TASK_RESCUE,   /* done after "OperatorReaction"; not at all if that is "never" */

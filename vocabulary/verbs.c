@@ -38,7 +38,7 @@ enum {
 /* These two share a column with other bits, and use its upper half. */
 #define OPTION(id)    ((uint64_t)CS_O_##id << 32)
 #define FOR(type)     (UINT64_C(1) << CS_C_##type << 32)
-#define LOWER(column) (unsigned)((column)&UINT32_MAX)
+#define LOWER(column) (uint32_t)(column)
 #define UPPER(column) (unsigned)((uint64_t)(column) >> 32)
 
 const struct cs_verb cs_verbs[CS_VERBS] = {

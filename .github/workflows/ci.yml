@@ -13,6 +13,9 @@ jobs:
     timeout-minutes: 90
     steps:
       - run: apt-get update && apt-get install --yes git ca-certificates
+      - uses: mamba-org/setup-micromamba@v2 # for the compiler, CMake and Node.js
+        with:
+          init-shell: none
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0

@@ -15,6 +15,9 @@ jobs:
     timeout-minutes: 90
     steps:
       - run: apt-get update && apt-get install --yes git ca-certificates
+      - uses: mamba-org/setup-micromamba@v2 # for the compiler, CMake and Node.js
+        with:
+          init-shell: none
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$PWD"
       - run: tools/release release

@@ -3,8 +3,6 @@
 #ifndef CS_SNAPSHOT_H
 #define CS_SNAPSHOT_H
 
-#include <stdbool.h>
-
 /* What a copy does. All memory is as it was when the snapshot was taken, also the callers' local
  * variables; files are not. Returns an exit status. */
 typedef int cs_snapshot_sequel(void *argument, int argc, char **argv);

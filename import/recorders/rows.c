@@ -217,9 +217,12 @@ static bool take_camera(struct cs_list_reading *reading, const struct cs_sheet_r
                                               : cs_arena_printf(reading->arena, "\"%s\"", name));
     }
     struct cs_listed_server *it = cs_listed_named(reading->list, name);
-    if (it == NULL && (it = add_server(reading, row)) != NULL) {
-        it->cameras = 0;
-        reading->extras[reading->list->count - 1].has_role = true;
+    if (it == NULL) {
+        it = add_server(reading, row);
+        if (it != NULL) {
+            it->cameras = 0;
+            reading->extras[reading->list->count - 1].has_role = true;
+        }
     }
     const bool counts = !cs_says_disabled(cell_of(reading, row, CS_LIST_ENABLED)) &&
                         (type[0] == '\0' || cs_same_name(type, "Camera"));

@@ -19,7 +19,7 @@
 
 #define FAULT(name)                                                                                \
     static struct cs_outcome name(struct cs_world *w, const struct cs_action_spec *action,         \
-                                  uint64_t record __attribute__((unused)))
+                                  uint64_t record [[maybe_unused]])
 
 uint64_t cs_tell_fault(struct cs_world *w, const struct cs_action_spec *action, const char *subject,
                        int node)

@@ -18,7 +18,7 @@
 
 #define OPERATOR(name)                                                                             \
     static struct cs_outcome name(struct cs_world *w, const struct cs_action_spec *action,         \
-                                  uint64_t record __attribute__((unused)))
+                                  uint64_t record [[maybe_unused]])
 
 enum { ERROR_NODE_NOT_AVAILABLE = 5005, ERROR_NODE_NOT_FOUND = 5042 }; /* 0x138D, 0x13B2 */
 

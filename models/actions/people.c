@@ -16,8 +16,8 @@
 
 #define PERSON(name)                                                                               \
     static struct cs_outcome name(struct cs_world *w,                                              \
-                                  const struct cs_action_spec *action __attribute__((unused)),     \
-                                  uint64_t record __attribute__((unused)))
+                                  const struct cs_action_spec *action [[maybe_unused]],            \
+                                  uint64_t record [[maybe_unused]])
 
 /* ---- Telling ---- */
 

@@ -3,7 +3,6 @@
 #ifndef CS_DESIGN_AVAILABILITY_H
 #define CS_DESIGN_AVAILABILITY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/base/dist.h"

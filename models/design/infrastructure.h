@@ -6,7 +6,6 @@
 #ifndef CS_INFRASTRUCTURE_H
 #define CS_INFRASTRUCTURE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct cs_design;

@@ -3,8 +3,6 @@
 #ifndef CS_DESIGN_PAIR_H
 #define CS_DESIGN_PAIR_H
 
-#include <stdbool.h>
-
 struct cs_design;
 
 enum { CS_PRIMARY, CS_SECONDARY, CS_PAIR_NODES };

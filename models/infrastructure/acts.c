@@ -6,7 +6,7 @@
 
 #define ACT(name)                                                                                  \
     static struct cs_outcome name(struct cs_world *w, const struct cs_action_spec *action,         \
-                                  uint64_t record __attribute__((unused)))
+                                  uint64_t record [[maybe_unused]])
 
 static bool is_fault(const struct cs_action_spec *action)
 {

@@ -227,7 +227,7 @@ static bool is_changing(const struct cs_world *w, int machine)
 {
     int computer = machine - w->design->n_nodes;
     bool is = false;
-    for (int t = 0; t < (computer < 0 ? CS_HOST_TRIGGERS : CS_CPU_TRIGGERS); t++) {
+    for (int t = 0; t < (computer < 0 ? (int)CS_HOST_TRIGGERS : CS_CPU_TRIGGERS); t++) {
         is = is ||
              cs_due(&w->kernel, computer < 0 ? CS_CAST_HOST : CS_CAST_COMPUTER,
                     (uint32_t)(computer < 0 ? machine : computer), (uint8_t)t) == cs_world_now(w);

@@ -67,7 +67,7 @@ static struct cs_outcome break_engine(struct cs_world *w, const struct cs_action
 }
 
 static struct cs_outcome set_instance(struct cs_world *w, const struct cs_action_spec *action,
-                                      uint64_t record __attribute__((unused)))
+                                      uint64_t record [[maybe_unused]])
 {
     if (action->verb != CS_V_REPAIR_INSTANCE) {
         return break_engine(w, action, action->node);
@@ -130,7 +130,7 @@ void cs_repair_instances(struct cs_world *w, cs_nodes nodes)
 }
 
 static struct cs_outcome set_logins(struct cs_world *w, const struct cs_action_spec *action,
-                                    uint64_t record __attribute__((unused)))
+                                    uint64_t record [[maybe_unused]])
 {
     bool lacks = action->verb == CS_V_REMOVE_LOGIN;
     if (cs_lacks_login(w, action->node) == lacks) {
@@ -156,7 +156,7 @@ static struct cs_outcome set_logins(struct cs_world *w, const struct cs_action_s
 }
 
 static struct cs_outcome set_endpoint(struct cs_world *w, const struct cs_action_spec *action,
-                                      uint64_t record __attribute__((unused)))
+                                      uint64_t record [[maybe_unused]])
 {
     const bool blocks = action->verb == CS_V_BLOCK_ENDPOINT;
     if (w->engines[action->node].is_blocked == blocks) {

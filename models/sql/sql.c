@@ -210,7 +210,7 @@ void cs_sql_started(struct cs_world *w, int resource)
 /* ---- Verbs ---- */
 
 static struct cs_outcome set_diagnostics(struct cs_world *w, const struct cs_action_spec *action,
-                                         uint64_t record __attribute__((unused)))
+                                         uint64_t record [[maybe_unused]])
 {
     int r = action->resource;
     int instance = cs_instance_as(w, r);
@@ -236,7 +236,7 @@ static struct cs_outcome set_diagnostics(struct cs_world *w, const struct cs_act
 }
 
 static struct cs_outcome damage_database(struct cs_world *w, const struct cs_action_spec *action,
-                                         uint64_t record __attribute__((unused)))
+                                         uint64_t record [[maybe_unused]])
 {
     int d = action->database;
     if (w->databases[d].damaged) {
@@ -254,7 +254,7 @@ static struct cs_outcome damage_database(struct cs_world *w, const struct cs_act
 
 static struct cs_outcome set_database_online(struct cs_world *w,
                                              const struct cs_action_spec *action,
-                                             uint64_t record __attribute__((unused)))
+                                             uint64_t record [[maybe_unused]])
 {
     bool pending = false;
     bool recovers = false;
@@ -291,7 +291,7 @@ static void tell_writes(struct cs_world *w, int database, const struct cs_action
 }
 
 static struct cs_outcome set_log_space(struct cs_world *w, const struct cs_action_spec *action,
-                                       uint64_t record __attribute__((unused)))
+                                       uint64_t record [[maybe_unused]])
 {
     int d = action->database;
     bool full = action->verb == CS_V_FILL_LOG;
@@ -308,7 +308,7 @@ static struct cs_outcome set_log_space(struct cs_world *w, const struct cs_actio
 }
 
 static struct cs_outcome set_disk_space(struct cs_world *w, const struct cs_action_spec *action,
-                                        uint64_t record __attribute__((unused)))
+                                        uint64_t record [[maybe_unused]])
 {
     bool full = action->verb == CS_V_FILL_DISK;
     if (w->disks[action->disk].full == full) {

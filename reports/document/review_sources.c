@@ -49,7 +49,7 @@ enum source {
     SOURCES
 };
 
-_Static_assert(SOURCES <= 64, "a set of sources is a uint64_t");
+static_assert(SOURCES <= 64, "a set of sources is a uint64_t");
 
 static const struct cs_review_source sources[SOURCES] = {
     [GUIDE] = {"Milestone guide", "XProtect VMS Failover clustering guide, version 2 (2022 R1)"},

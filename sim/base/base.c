@@ -7,7 +7,7 @@
 
 enum { EXIT_ENVIRONMENT = 3 };
 
-static _Thread_local char about[128];
+static thread_local char about[128];
 
 void cs_about(const char *format, ...)
 {

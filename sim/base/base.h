@@ -2,7 +2,6 @@
 #ifndef CS_BASE_H
 #define CS_BASE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -37,12 +36,11 @@ static inline int cs_compare_times(const void *one, const void *other)
 #else
 #define CS_PRINTF(position, first) __attribute__((format(printf, position, first)))
 #endif
-#define CS_NORETURN __attribute__((noreturn))
 
 /* States what our own code guarantees; never compiled out. No input may reach one: a user's
  * mistake is a cs_diag, the environment's failure a cs_die. */
 #define CS_ASSERT(fact) ((fact) ? (void)0 : cs_assert_failed(#fact, __FILE__, __LINE__))
-CS_NORETURN void cs_assert_failed(const char *fact, const char *file, int line);
+[[noreturn]] void cs_assert_failed(const char *fact, const char *file, int line);
 
 /* Says what this thread works on, for the message of an assertion that fails: "random scenario 7".
  * An empty text when it is done with that. */
@@ -50,7 +48,7 @@ void cs_about(const char *format, ...) CS_PRINTF(1, 2);
 
 /* Ends the program with exit status 3 after one sentence on stderr ("clustersim: " is put before
  * it). For failures of the environment that no caller can mend, such as memory used up. */
-CS_NORETURN void cs_die(const char *format, ...) CS_PRINTF(1, 2);
+[[noreturn]] void cs_die(const char *format, ...) CS_PRINTF(1, 2);
 
 /* What cs_die does instead of writing the sentence ("clustersim: …" and a newline) and exiting: it
  * may be called on any thread, and must not return. NULL: the usual. Set before threads start. */

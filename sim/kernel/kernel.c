@@ -23,7 +23,7 @@ uint32_t cs_kernel_cast(struct cs_kernel *kernel, const struct cs_machine *machi
 
 static size_t causes_offset(const struct cs_kernel *kernel)
 {
-    _Static_assert(sizeof(struct cs_kernel_state) % 16 == 0, "the queue must be aligned");
+    static_assert(sizeof(struct cs_kernel_state) % 16 == 0, "the queue must be aligned");
     return sizeof(struct cs_kernel_state) + cs_queue_bytes(kernel->slots);
 }
 

@@ -41,7 +41,7 @@ static uint32_t leaves_for(uint32_t slots)
 
 size_t cs_queue_bytes(uint32_t slots)
 {
-    _Static_assert(sizeof(struct cs_queue) % sizeof(cs_key) == 0, "the tree must stay aligned");
+    static_assert(sizeof(struct cs_queue) % sizeof(cs_key) == 0, "the tree must stay aligned");
     CS_ASSERT(slots <= CS_SLOTS_MAX);
     return sizeof(struct cs_queue) + 2 * (size_t)leaves_for(slots) * sizeof(cs_key) +
            (slots + (size_t)slots % 2) * sizeof(cs_time); /* what follows stays aligned */

@@ -2,7 +2,6 @@
  * is overwritten; at a terminal it asks. */
 #include <criterion/criterion.h>
 #include <pty.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

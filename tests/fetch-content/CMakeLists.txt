@@ -1,5 +1,5 @@
 # A project that gets clustersim as docs/installation.md says.
-cmake_minimum_required(VERSION 3.18)
+cmake_minimum_required(VERSION 4.4)
 project(failover-tests LANGUAGES C)
 include(FetchContent)
 FetchContent_Declare(clustersim GIT_REPOSITORY ${CLUSTERSIM} GIT_TAG HEAD)

@@ -1,7 +1,6 @@
 #include "tests/fuzz/mutate.h"
 
 #include <cjson/cJSON.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

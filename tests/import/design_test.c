@@ -5,13 +5,13 @@
 #include "import/design/draft.h"
 #include "tests/import/exports.h"
 
-_Static_assert((int)CS_DRAFT_NODES == CS_NODES_MAX && (int)CS_DRAFT_NETWORKS == CS_NETWORKS_MAX &&
-                   (int)CS_DRAFT_DISKS == CS_DISKS_MAX && (int)CS_DRAFT_GROUPS == CS_GROUPS_MAX &&
-                   (int)CS_DRAFT_RESOURCES == CS_RESOURCES_MAX &&
-                   (int)CS_DRAFT_DATABASES == CS_DATABASES_MAX &&
-                   (int)CS_DRAFT_REPLICAS == CS_REPLICAS_MAX && (int)CS_DRAFT_NAME == CS_NAME_MAX &&
-                   (int)CS_DRAFT_2025 + 1 == CS_WINDOWS,
-               "the importer has the limits of a design");
+static_assert((int)CS_DRAFT_NODES == CS_NODES_MAX && (int)CS_DRAFT_NETWORKS == CS_NETWORKS_MAX &&
+                  (int)CS_DRAFT_DISKS == CS_DISKS_MAX && (int)CS_DRAFT_GROUPS == CS_GROUPS_MAX &&
+                  (int)CS_DRAFT_RESOURCES == CS_RESOURCES_MAX &&
+                  (int)CS_DRAFT_DATABASES == CS_DATABASES_MAX &&
+                  (int)CS_DRAFT_REPLICAS == CS_REPLICAS_MAX && (int)CS_DRAFT_NAME == CS_NAME_MAX &&
+                  (int)CS_DRAFT_2025 + 1 == CS_WINDOWS,
+              "the importer has the limits of a design");
 
 static struct cs_made_export made;
 

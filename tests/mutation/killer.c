@@ -161,7 +161,7 @@ void cs_test_add(const struct cs_test *test)
     }
 }
 
-_Noreturn void cs_test_fail(const char *file, int line)
+[[noreturn]] void cs_test_fail(const char *file, int line)
 {
     const char *slash = strrchr(file, '/');
     (void)snprintf(test_says, sizeof test_says, "%s:%d", slash == NULL ? file : slash + 1, line);

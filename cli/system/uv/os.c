@@ -95,7 +95,7 @@ static void say_directly(const char *text)
 
 /* Ends the program at once, whatever the other threads do: nothing is freed that they may use. The
  * lock is never given back, so that nobody renames what was removed or writes another word. */
-CS_NORETURN static void end_program(int status, const char *sentence)
+[[noreturn]] static void end_program(int status, const char *sentence)
 {
     cs_guard_lock();
     if (guard.temporary != NULL) {

@@ -1,5 +1,5 @@
 # Writes OUT, the C source of cs_html_parts: the files FILES as arrays of bytes.
-cmake_minimum_required(VERSION 3.18)
+cmake_minimum_required(VERSION 4.4)
 
 function(bytes_of hex variable)
   string(REGEX REPLACE "([0-9a-f][0-9a-f])" "0x\\1," bytes "${hex}")

@@ -2,8 +2,6 @@
 #ifndef CS_CHECK_REMEDIES_H
 #define CS_CHECK_REMEDIES_H
 
-#include <stdbool.h>
-
 enum cs_remedy_type {
     CS_REMEDY_SMALL, /* the three sizes of a purchase */
     CS_REMEDY_MEDIUM,

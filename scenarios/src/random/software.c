@@ -255,9 +255,9 @@ static void put_component(struct maker *m, enum cs_component_id type, const stru
 
 static void put_components(struct maker *m)
 {
-    _Static_assert(CS_C_FAILOVER_RECORDING_SERVER == CS_C_RECORDING_SERVER + 1 &&
-                       CS_COMPONENT_TYPES + 2 * SERVERS <= COMPONENTS,
-                   "the standbys follow the recording servers, and all have room");
+    static_assert(CS_C_FAILOVER_RECORDING_SERVER == CS_C_RECORDING_SERVER + 1 &&
+                      CS_COMPONENT_TYPES + 2 * SERVERS <= COMPONENTS,
+                  "the standbys follow the recording servers, and all have room");
     struct protection p = {0};
     put(m, ",\n\"Components\": [");
     for (int type = 0; type < CS_COMPONENT_TYPES; type++) {

@@ -299,7 +299,7 @@ static const char *state(size_t i)
 static const char *mask(size_t i)
 {
     enum { MASKS = 33, ROOM = 16 };
-    static _Thread_local char text[ROOM];
+    static thread_local char text[ROOM];
     uint32_t bits = i % MASKS == 0 ? 0 : UINT32_MAX << (32 - i % MASKS);
     if (i < MASKS) {
         (void)snprintf(text, ROOM, "%u.%u.%u.%u", bits >> 24, bits >> 16 & 255, bits >> 8 & 255,

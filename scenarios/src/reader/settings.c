@@ -326,7 +326,7 @@ void cs_read_settings(struct cs_reader *reader, const cJSON *object, enum cs_sco
 const char *const *cs_allowed_names(struct cs_arena *arena, const char *const *own, size_t n_own,
                                     enum cs_scope scope, size_t *count)
 {
-    const char *names[CS_PROPS + CS_TIMINGS];
+    const char *names[(int)CS_PROPS + CS_TIMINGS];
     size_t n = 0;
     for (int i = 0; i < CS_PROPS; i++) {
         if (cs_props[i].scope == scope) {

@@ -2,8 +2,6 @@
 #ifndef CS_TEST_CLI_MANUAL_H
 #define CS_TEST_CLI_MANUAL_H
 
-#include <stdbool.h>
-
 struct manual_line {
     const char *page;  /* the full path */
     int number;        /* from 1 */

@@ -17,7 +17,7 @@ const subjectOf = ({ options }) => (options.template === 'sql' ? 'SQL Server' : 
 /**
  * The design with daily backups and this restore, and without its targets.
  * @param {Sample} sample
- * @param {keyof RESTORES} restore
+ * @param {keyof typeof RESTORES} restore
  */
 const restoring = (sample, restore) => sample.design.edited(`${restore}-restore`, content => {
     delete content.Targets;

@@ -5,7 +5,6 @@
 #define CS_MUTATION_CRITERION_H
 
 #include <math.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -22,7 +21,7 @@ struct cs_test {
 void cs_test_add(const struct cs_test *test);
 
 /* Ends the test that runs. */
-_Noreturn void cs_test_fail(const char *file, int line);
+[[noreturn]] void cs_test_fail(const char *file, int line);
 
 #define Test(suite, id, ...)                                                                       \
     static void suite##_##id(void);                                                                \

@@ -23,8 +23,9 @@ static const char *const conditions[CONDITIONS] = {
 #include "models/design/conditions.def"
 };
 
-/* Properties and durations are numbered together: a duration has CS_PROPS more than its id. */
-enum { REACTION = CS_PROPS + CS_TIMINGS, FORCING }; /* the operator's, which are in neither table */
+/* Properties and durations are numbered together: a duration has CS_PROPS more than its id.
+ * The operator's durations, which are in neither table, follow them. */
+enum { REACTION = (int)CS_PROPS + CS_TIMINGS, FORCING };
 static const struct rule {
     int value;
     enum condition condition;
@@ -40,7 +41,7 @@ static const struct rule {
 #define PRIVATE(...)
 #include "models/design/props.def"
 #undef VALUE
-#define VALUE(id) (CS_PROPS + CS_T_##id)
+#define VALUE(id) ((int)CS_PROPS + CS_T_##id)
 #define TIMING(...)
 #include "models/design/timings.def"
 };
