@@ -188,11 +188,7 @@ Test(document, is_called_what_its_sender_says_or_its_scenario)
     struct cs_arena *arena = cs_arena_new((size_t)64 << 20);
     struct cs_cover cover = {0};
     struct cs_report report = power_loss_report(arena, &cover);
-    struct cs_record begin = *report.story->begin;
-    struct cs_story story = *report.story;
-    begin.rule = "A node loses its power";
-    story.begin = &begin;
-    report.story = &story;
+    ((struct cs_record *)report.story->begin)->rule = "A node loses its power";
     cr_expect_str_eq(cs_document_make(&report)->title, "A node loses its power");
     cover.title = "Acceptance test 7";
     cr_expect_str_eq(cs_document_make(&report)->title, "Acceptance test 7");
