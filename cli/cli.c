@@ -5,6 +5,7 @@
 
 #include "cli/library.h"
 #include "cli/messages.h"
+#include "cli/missing.h"
 #include "cli/outputs.h"
 #include "cli/paths.h"
 #include "cli/patterns.h"
@@ -207,6 +208,7 @@ static int carry_out(const struct cs_args *args, int status)
     cs_outputs_begin(args);
     status = status == CS_EXIT_HELD ? cs_outputs_check() : status;
     status = status == CS_EXIT_HELD ? check_operands(args) : status;
+    status = status == CS_EXIT_HELD ? cs_missing_check(args) : status;
     if (status == CS_EXIT_HELD) {
         status = name_reports(args, cs_outputs_write(command->run(args)));
     }

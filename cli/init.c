@@ -4,7 +4,6 @@
 #include "cli/cli.h"
 #include "cli/init/first.h"
 #include "cli/init/suite.h"
-#include "cli/library.h"
 #include "cli/options.h"
 #include "cli/outputs.h"
 #include "cli/paths.h"
@@ -264,7 +263,7 @@ static const char *obstacle(const struct cs_args *args, const struct cs_first *f
                                "%s is reserved for the schema: choose another file name", path);
     }
     const char *design = cs_args_value(args, "design");
-    if (design != NULL && cs_os_is_same(cs_library_current(args->arena, design), path)) {
+    if (design != NULL && cs_os_is_same(design, path)) {
         return cs_arena_printf(args->arena,
                                "%s is the design of --design: choose another name for the scenario",
                                path);

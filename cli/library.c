@@ -4,7 +4,6 @@
 
 #include "cli/paths.h"
 #include "cli/system/os.h"
-#include "cli/test/plan.h"
 #include "scenarios/src/reader/file.h"
 
 static const char library_name[] = "scenarios";
@@ -23,53 +22,68 @@ static bool names_library(const char *path)
     return length == strlen(library_name) && strncmp(path, library_name, length) == 0;
 }
 
-const char *cs_library_path(const struct cs_args *args, const char *path)
+/* NULL: there is no library. */
+static const char *library_folder(struct cs_arena *arena)
 {
-    struct cs_text library = {0};
-    const char *found = NULL;
-    if (!is_here(args->arena, path) && cs_os_find(library_name, &library)) {
-        const char *rest = names_library(path) ? path + strlen(library_name) : path;
-        found = cs_path_plain(args->arena,
-                              cs_arena_printf(args->arena, "%s/%s", library.bytes, rest));
-    }
-    cs_text_free(&library);
+    struct cs_text folder = {0};
+    const char *found = cs_os_find(library_name, &folder)
+                            ? cs_path_plain(arena,
+                                            cs_arena_text(arena, folder.bytes, folder.length))
+                            : NULL;
+    cs_text_free(&folder);
     return found;
 }
 
+const char *cs_library_path(const struct cs_args *args, const char *path)
+{
+    const char *library = is_here(args->arena, path) ? NULL : library_folder(args->arena);
+    if (library == NULL) {
+        return NULL;
+    }
+    const char *rest = names_library(path) ? path + strlen(library_name) : path;
+    return cs_path_plain(args->arena, cs_arena_printf(args->arena, "%s/%s", library, rest));
+}
+
 /* A build whose folder is missing must not pass with the scenarios of the library. */
-bool cs_library_allows(const struct cs_args *args, const char *path, const char *found)
+const char *cs_library_barred_by(const struct cs_args *args)
 {
     static const char *const of_builds[] = {"require-golden", "update", "junit", "tap",
                                             "github",         "strict"};
     for (size_t i = 0; i < CS_LEN(of_builds); i++) {
         if (cs_args_has(args, of_builds[i])) {
-            cs_say("%s is not in the current folder; "
-                   "with --%s, the scenario library needs its full path: %s",
-                   path, of_builds[i], found);
-            return false;
+            return of_builds[i];
         }
     }
-    /* Users' own folders have names such as "regressions", and "*.json" names nothing. */
-    bool is_vague = args->command == &cs_command_test
-                        ? strchr(path, '/') == NULL || !cs_ends_with(path, ".json")
-                        : strchr(path, '/') == NULL && path[0] == '*';
-    if (is_vague && !names_library(path)) {
-        cs_say("%s is not in the current folder; did you mean %s of the scenario library?", path,
-               found);
-        return false;
-    }
-    return true;
+    return NULL;
 }
 
-/* ---- Former paths ---- */
+/* Users' own files and folders have names such as "node-restart.json" and "regressions/roles". */
+bool cs_library_allows(const struct cs_args *args, const char *path)
+{
+    const bool has_folder = strchr(cs_path_plain(args->arena, path), '/') != NULL;
+    const bool may_be_folder = args->command == &cs_command_test && !cs_ends_with(path, ".json");
+    return cs_library_barred_by(args) == NULL &&
+           (names_library(path) || (has_folder && !may_be_folder));
+}
 
-static const struct {
-    const char *folder, *names;
-} former[] = {
-#define FORMER(folder, names) {folder, names},
-#include "cli/former_paths.def"
-#undef FORMER
-};
+const char *cs_library_short_path(const struct cs_args *args, const char *file)
+{
+    const char *library = library_folder(args->arena);
+    if (library == NULL || strncmp(file, library, strlen(library)) != 0) {
+        return file;
+    }
+    const char *rest = file + strlen(library);
+    const char *const paths[] = {rest + (rest[0] == '/'),
+                                 cs_arena_printf(args->arena, "%s%s", library_name, rest)};
+    for (size_t i = 0; i < CS_LEN(paths); i++) {
+        if (!is_here(args->arena, paths[i]) && cs_library_allows(args, paths[i])) {
+            return paths[i];
+        }
+    }
+    return file;
+}
+
+/* ---- Paths in stored files ---- */
 
 /* Users keep copies of the library, and run an installed program in a clone. */
 static bool is_library(struct cs_arena *arena, const char *folder)
@@ -78,64 +92,28 @@ static bool is_library(struct cs_arena *arena, const char *folder)
            cs_os_type(cs_path_join(arena, folder, "designs/two-node.json")) == CS_OS_FILE;
 }
 
-void cs_library_each_former(struct cs_arena *arena, const char *folder, const char *pattern,
-                            cs_library_visit *visit, void *argument)
+const char *cs_library_stored_path(struct cs_arena *arena, const char *path)
 {
-    bool is_top = is_library(arena, folder);
-    if (!is_top && !is_library(arena, cs_path_join(arena, folder, ".."))) {
-        return;
+    const char *folder = cs_path_folder(arena, path);
+    if (cs_os_type(path) != CS_OS_NOTHING ||
+        !(is_library(arena, folder) || is_library(arena, cs_path_join(arena, folder, "..")))) {
+        return path;
     }
-    struct cs_text name = {0};
-    for (size_t i = 0; i < CS_LEN(former); i++) {
-        const char *last = cs_path_base(former[i].folder);
-        if (is_top != (last == former[i].folder)) {
-            continue;
-        }
-        for (const char *at = former[i].names; *at != '\0'; at += strcspn(at, " ") + 1) {
-            name.length = 0;
-            cs_text_printf(&name, "%.*s.json", (int)strcspn(at, " "), at);
-            const char *current = !cs_glob(pattern, name.bytes)
-                                      ? NULL
-                                      : cs_path_join(arena, cs_path_join(arena, folder, last),
-                                                     name.bytes);
-            if (current != NULL && cs_os_type(current) == CS_OS_FILE) {
-                visit(argument, cs_path_join(arena, folder, name.bytes), current);
-            }
+    struct cs_os_entry *entries = NULL;
+    size_t count = 0, matches = 0;
+    struct cs_text why = {0};
+    const char *match = NULL;
+    const bool is_listed = cs_os_list(arena, folder, &entries, &count, &why);
+    cs_text_free(&why);
+    for (size_t i = 0; is_listed && i < count; i++) {
+        const char *file = cs_path_join(arena, cs_path_join(arena, folder, entries[i].name),
+                                        cs_path_base(path));
+        if (entries[i].name[0] != '.' && cs_os_type(file) == CS_OS_FILE) {
+            match = file;
+            matches++;
         }
     }
-    cs_text_free(&name);
-}
-
-struct match {
-    const char *current;
-    int count;
-};
-
-static void count_match(void *argument, const char *former_path, const char *current)
-{
-    struct match *match = argument;
-    (void)former_path;
-    match->current = current;
-    match->count++;
-}
-
-const char *cs_library_current(struct cs_arena *arena, const char *path)
-{
-    struct match match = {0};
-    if (cs_os_type(path) == CS_OS_NOTHING && strpbrk(cs_path_base(path), "*?") == NULL) {
-        cs_library_each_former(arena, cs_path_folder(arena, path), cs_path_base(path), count_match,
-                               &match);
-    }
-    return match.count == 1 ? match.current : path;
-}
-
-const char *cs_library_resolve(struct cs_arena *arena, const char *path)
-{
-    const char *current = cs_library_current(arena, path);
-    if (current != path) {
-        cs_library_note(current);
-    }
-    return current;
+    return matches == 1 ? match : path;
 }
 
 /* ---- What was read from it ---- */

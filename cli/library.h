@@ -1,5 +1,4 @@
-/* cli/library.h: the scenario library that came with the program, and its former paths. For the
- * main thread only. */
+/* cli/library.h: the scenario library that came with the program. For the main thread only. */
 #ifndef CS_LIBRARY_H
 #define CS_LIBRARY_H
 
@@ -9,21 +8,18 @@
  * there. NULL: it belongs to the current folder, or there is no library. */
 const char *cs_library_path(const struct cs_args *args, const char *path);
 
-/* Whether the command may use `found`, the library's, for the missing `path`. Else a message says
- * how to get it. */
-bool cs_library_allows(const struct cs_args *args, const char *path, const char *found);
+/* The given option, such as "strict", with which the library needs its full path; NULL: none. */
+const char *cs_library_barred_by(const struct cs_args *args);
 
-/* Calls `visit` with each former path in `folder` whose file name matches `pattern`, if `folder` is
- * the library, a copy of it, or the folder "regressions" in one of them. */
-typedef void cs_library_visit(void *argument, const char *former, const char *current);
-void cs_library_each_former(struct cs_arena *arena, const char *folder, const char *pattern,
-                            cs_library_visit *visit, void *argument);
+/* Whether the command reads the library's file in place of the missing `path`. */
+bool cs_library_allows(const struct cs_args *args, const char *path);
 
-/* Where the file is now if `path` is missing and a former path of the library; else `path`. */
-const char *cs_library_current(struct cs_arena *arena, const char *path);
+/* The shortest path by which the command finds `file`, which is a full path in the library. */
+const char *cs_library_short_path(const struct cs_args *args, const char *file);
 
-/* The same, and notes the file if it has moved. */
-const char *cs_library_resolve(struct cs_arena *arena, const char *path);
+/* The file that a stored suite or part means by `path`. That is `path` itself, unless it names a
+ * file of the library, or of a copy of it, without the folder of its subject. */
+const char *cs_library_stored_path(struct cs_arena *arena, const char *path);
 
 /* Notes that the library's file or folder at `path` is read in place of a path that is missing. */
 void cs_library_note(const char *path);

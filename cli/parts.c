@@ -102,7 +102,7 @@ bool cs_parts_asked(struct cs_arena *arena, const struct cs_campaign_part *part,
     }
     *asked = (struct cs_args){.command = command, .arena = arena, .n_operands = 1};
     asked->operands = CS_NEW_ARRAY(arena, const char *, 1);
-    asked->operands[0] = cs_library_current(arena, part->scenario);
+    asked->operands[0] = cs_library_stored_path(arena, part->scenario);
     asked->typed = asked->operands;
     asked->given = cs_arena_take(arena, cs_array_bytes(part->n_options + 1, sizeof *asked->given));
     for (size_t i = 0; i < part->n_options; i++) {

@@ -1,6 +1,5 @@
 #include "cli/patterns.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "cli/library.h"
@@ -8,7 +7,6 @@
 #include "cli/system/os.h"
 #include "cli/test/plan.h"
 #include "scenarios/src/reader/file.h"
-#include "scenarios/src/reader/peek.h"
 
 struct files {
     const char **list;
@@ -30,7 +28,7 @@ static void add(struct cs_arena *arena, struct files *files, const char *file)
 }
 
 /* Windows doesn't tell capital letters from small ones in the names of files. */
-static bool matches(struct cs_arena *arena, const char *pattern, const char *name)
+bool cs_name_matches(struct cs_arena *arena, const char *pattern, const char *name)
 {
 #ifdef _WIN32
     pattern = _strlwr(cs_arena_text(arena, pattern, strlen(pattern)));
@@ -50,44 +48,13 @@ static bool add_matches(struct cs_arena *arena, struct files *files, const char 
     struct cs_text why = {0};
     if (cs_os_type(folder) == CS_OS_FOLDER && cs_os_list(arena, folder, &entries, &count, &why)) {
         for (size_t i = 0; i < count; i++) {
-            if (entries[i].name[0] != '.' && matches(arena, pattern, entries[i].name)) {
+            if (entries[i].name[0] != '.' && cs_name_matches(arena, pattern, entries[i].name)) {
                 add(arena, files, cs_path_join(arena, folder, entries[i].name));
             }
         }
     }
     cs_text_free(&why);
     return files->count > before;
-}
-
-static int by_text(const void *a, const void *b)
-{
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
-struct gathering {
-    struct cs_arena *arena;
-    struct files *files;
-};
-
-static void add_scenario(void *argument, const char *former, const char *current)
-{
-    struct gathering *gathering = argument;
-    if (cs_file_peek(gathering->arena, current).kind == CS_FILE_SCENARIO) {
-        bool is_unique = cs_library_current(gathering->arena, former) != former;
-        add(gathering->arena, gathering->files, is_unique ? former : current);
-    }
-}
-
-/* Adds the former paths of the library's scenarios that match. */
-static void add_former(struct cs_arena *arena, struct files *files, const char *folder,
-                       const char *pattern)
-{
-    struct gathering gathering = {arena, files};
-    size_t before = files->count;
-    cs_library_each_former(arena, folder, pattern, add_scenario, &gathering);
-    if (files->count > before) {
-        qsort(files->list + before, files->count - before, sizeof *files->list, by_text);
-    }
 }
 
 /* Adds the files that the pattern stands for; false: none, or it is no pattern. */
@@ -100,28 +67,25 @@ static bool add_pattern(struct cs_arena *arena, struct files *files, const char 
     if (strpbrk(slash, "*?") == NULL || cs_os_type(path) != CS_OS_NOTHING) {
         return false;
     }
-    size_t before = files->count;
-    const char *folder = cs_path_folder(arena, path);
-    if (!add_matches(arena, files, folder, slash)) {
-        add_former(arena, files, folder, slash);
-    }
-    return files->count > before;
+    return add_matches(arena, files, cs_path_folder(arena, path), slash);
+}
+
+bool cs_path_matches_any(struct cs_arena *arena, const char *path)
+{
+    return cs_os_type(path) != CS_OS_NOTHING || add_pattern(arena, &(struct files){0}, path);
 }
 
 /* Adds what the path stands for in the scenario library; false: nothing. */
 static bool add_of_library(const struct cs_args *args, struct files *files, const char *path)
 {
-    const char *found = cs_library_path(args, path);
+    const char *found = cs_library_allows(args, path) ? cs_library_path(args, path) : NULL;
     size_t before = files->count;
     if (found != NULL && !add_pattern(args->arena, files, found) &&
-        cs_os_type(cs_library_current(args->arena, found)) != CS_OS_NOTHING) {
+        cs_os_type(found) != CS_OS_NOTHING) {
         add(args->arena, files, found);
     }
-    if (files->count > before && !cs_library_allows(args, path, found)) {
-        files->count = before;
-    }
     for (size_t i = before; i < files->count; i++) {
-        cs_library_note(cs_library_current(args->arena, files->list[i]));
+        cs_library_note(files->list[i]);
     }
     return files->count > before;
 }
@@ -140,7 +104,6 @@ void cs_expand_patterns(struct cs_args *args)
     for (size_t i = 0; i < args->n_operands; i++) {
         const char *path = args->operands[i];
         bool is_found = cs_operand_is_input(command, i) &&
-                        cs_library_current(args->arena, path) == path &&
                         (add_pattern(args->arena, &files, path) ||
                          add_of_library(args, &files, path));
         if (!is_found) {
@@ -149,12 +112,6 @@ void cs_expand_patterns(struct cs_args *args)
         bool is_one = files.count == typed.count + 1;
         while (typed.count < files.count) {
             add(args->arena, &typed, is_one ? path : files.list[typed.count]);
-        }
-    }
-    /* `test` does this itself: a test case keeps the name that build servers know. */
-    for (size_t i = 0; i < files.count && command != &cs_command_test; i++) {
-        if (cs_operand_is_input(command, i)) {
-            files.list[i] = cs_library_resolve(args->arena, files.list[i]);
         }
     }
     args->operands = files.list;

@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "cli/library.h"
 #include "cli/outputs.h"
 #include "cli/paths.h"
 #include "cli/system/os.h"
@@ -19,7 +18,7 @@
 int cs_first_read_design(const struct cs_args *args, const char *folder, struct cs_first *first)
 {
     struct cs_arena *arena = args->arena;
-    const char *file = cs_library_resolve(arena, cs_args_value(args, "design"));
+    const char *file = cs_args_value(args, "design");
     if (strcmp(file, "-") == 0) {
         return cs_usage_error(
             args, "--design -: expected the path of a file, to which the tests can refer");

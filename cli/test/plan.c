@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "cli/cli.h"
-#include "cli/library.h"
 #include "cli/paths.h"
 #include "cli/patterns.h"
 #include "cli/system/os.h"
@@ -23,13 +22,7 @@ const char *cs_golden_path(struct cs_arena *arena, const char *file)
 
 const char *cs_plan_design(struct cs_arena *arena, const char *file, const char *design)
 {
-    if (design == NULL) {
-        return NULL;
-    }
-    const char *beside = cs_path_join(arena, cs_path_folder(arena, file), design);
-    const char *above = cs_file_is_absolute(design) ? beside : cs_file_above(arena, file, design);
-    bool is_above = cs_os_type(beside) == CS_OS_NOTHING && cs_os_type(above) == CS_OS_FILE;
-    return is_above ? above : beside;
+    return design == NULL ? NULL : cs_path_join(arena, cs_path_folder(arena, file), design);
 }
 
 /* ---- Finding ---- */
@@ -153,12 +146,11 @@ int cs_plan_walk(struct cs_plan *plan, const char *folder, unsigned depth, struc
 
 const char *cs_plan_meant(struct cs_arena *arena, const char *path)
 {
-    const char *meant = cs_library_current(arena, cs_arena_printf(arena, "%s.json", path));
+    const char *meant = cs_arena_printf(arena, "%s.json", path);
     return cs_os_type(meant) == CS_OS_FILE ? meant : cs_file_nearest(arena, path);
 }
 
-/* `named` is the path that was given for the file. */
-static int add_file(struct cs_plan *plan, const char *file, const char *named, struct cs_text *why)
+static int add_file(struct cs_plan *plan, const char *file, struct cs_text *why)
 {
     struct cs_peek peek = cs_file_peek(plan->arena, file);
     switch (peek.kind) {
@@ -180,7 +172,6 @@ static int add_file(struct cs_plan *plan, const char *file, const char *named, s
     case CS_FILE_SCENARIO:
     case CS_FILE_BAD:
         cs_plan_add_scenario(plan, file, &peek);
-        plan->cases[plan->count - 1].name = cs_path_name(plan->arena, named);
         break;
     }
     return CS_EXIT_HELD;
@@ -207,14 +198,13 @@ static int add_folder(struct cs_plan *plan, const char *folder, struct cs_text *
 
 int cs_plan_add(struct cs_plan *plan, const char *path, struct cs_text *why)
 {
-    const char *named = cs_path_settle(plan->arena, path);
-    const char *file = cs_library_resolve(plan->arena, named);
+    const char *file = cs_path_settle(plan->arena, path);
     const char *meant = NULL;
     switch (path[0] == '\0' ? CS_OS_NOTHING : cs_os_type(file)) {
     case CS_OS_FOLDER:
         return add_folder(plan, file, why);
     case CS_OS_FILE:
-        return add_file(plan, file, named, why);
+        return add_file(plan, file, why);
     case CS_OS_OTHER:
         cs_text_printf(why, "%s cannot be read: it is neither a regular file nor a folder", file);
         return CS_EXIT_ENVIRONMENT;

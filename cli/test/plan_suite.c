@@ -70,7 +70,11 @@ static void add_path(struct planning *planning, const struct cs_suite_path *path
     struct cs_arena *arena = found->arena;
     struct cs_text why = {0};
     const char *beside = cs_path_join(arena, cs_path_folder(arena, planning->file), path->path);
-    const char *whole = cs_library_resolve(arena, cs_path_settle(arena, beside));
+    const char *written = cs_path_settle(arena, beside);
+    const char *whole = cs_library_stored_path(arena, written);
+    if (whole != written) {
+        cs_library_note(whole);
+    }
     const char *named = cs_path_plain(arena, path->path);
     size_t before = found->count;
     size_t length = strcmp(whole, ".") == 0 ? 0 : strlen(whole);
@@ -354,17 +358,41 @@ static void add_scenario(struct planning *planning, const struct cs_planned *sce
     }
 }
 
+/* Adds an error of the suite if the design of its review is only in the parent folder. */
+static bool refuse_review_above(struct planning *planning, const char *design)
+{
+    struct cs_arena *arena = planning->plan->arena;
+    const char *name = planning->suite->review;
+    if (cs_os_type(design) != CS_OS_NOTHING || cs_file_is_absolute(name) ||
+        cs_os_type(cs_file_above(arena, planning->file, name)) != CS_OS_FILE) {
+        return false;
+    }
+    const char *meant = cs_arena_printf(arena, "../%s", name);
+    const char *message = cs_arena_printf(
+        arena,
+        "The design %s does not exist. The path is relative to the suite's folder. Write %s.",
+        cs_diag_quote(arena, design, strlen(design)), cs_diag_quote(arena, meant, strlen(meant)));
+    planning->diags->file_failed = true;
+    cs_diags_add(planning->diags,
+                 &(struct cs_diag){.file = planning->file, .path = "$.review", .message = message});
+    return true;
+}
+
 /* The review is of the design as it is, without the suite's changes. */
 static void add_review(struct planning *planning)
 {
     struct cs_arena *arena = planning->plan->arena;
     const struct cs_suite_file *suite = planning->suite;
+    const char *design = cs_plan_design(arena, planning->file, suite->review);
+    if (refuse_review_above(planning, design)) {
+        return;
+    }
     *cs_plan_new_case(planning->plan) = (struct cs_planned){
         .name = suite->n_paths == 0 ? planning->name
                                     : cs_arena_printf(arena, "%s:review", planning->name),
         .file = planning->file,
         .suite = planning->file,
-        .design = cs_plan_design(arena, planning->file, suite->review),
+        .design = design,
         .title = suite->title,
         .tags = suite->tags,
         .n_tags = suite->n_tags,

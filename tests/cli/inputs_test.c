@@ -1,14 +1,15 @@
-/* tests/cli/inputs_test.c: a path means that file. Only the scenario library has former paths, and
- * the result names a file that came from elsewhere. */
+/* tests/cli/inputs_test.c: a path means that file. Only a path with its folder finds the scenario
+ * library, and the result then names the file. */
 #include <criterion/criterion.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "tests/cli/test/suite_support.h"
 
-#define MOVED   SETTING "mkdir all/old; sed s,../,../../, all/good.json >all/old/moved.json\n"
-#define COPY    "cp -r " CS_SOURCE_DIR "/scenarios library\n"
-#define LIBRARY "From the scenario library: "
+#define MOVED      SETTING "mkdir all/old; sed s,../,../../, all/good.json >all/old/moved.json\n"
+#define COPY       "cp -r " CS_SOURCE_DIR "/scenarios library\n"
+#define LIBRARY    "From the scenario library: "
+#define OF_LIBRARY " of the scenario library"
 
 Test(inputs, a_file_in_a_folder_below_is_only_suggested)
 {
@@ -25,20 +26,100 @@ Test(inputs, a_file_in_a_folder_below_is_only_suggested)
                 "Did you mean all/old/c.json?");
 }
 
-Test(inputs, a_design_from_the_parent_folder_is_named)
+Test(inputs, a_design_in_the_parent_folder_is_only_suggested)
 {
-    expect_has(SETTING "cp all/good.json all/sub; @ run all/sub/good.json --runs 1", 0,
-               "all/../designs/d.json");
-    expect_has("@ run all/sub/good.json --runs 1 --json", 0, "was read from the parent folder");
-    expect_has("@ test all/sub", 0, "all/../designs/d.json");
-    expect_says("rm designs/d.json; @ run all/sub/good.json", 3,
-                "The design \"all/sub/../designs/d.json\" cannot be read");
+    static const char *const commands[] = {"run", "check", "faults", "drill", "campaign"};
+    static const char advice[] = "Write \"../../designs/d.json\".";
+    expect_status(SETTING "cp all/good.json all/sub", 0);
+    for (size_t i = 0; i < CS_LEN(commands); i++) {
+        expect_has(formatted("@ %s all/sub/good.json 2>&1 | tr -s ' \\n' ' '", commands[i]), 0,
+                   "The design \"all/sub/../designs/d.json\" cannot be read", advice);
+    }
+    expect_has("@ test all/sub --width 300", 3, advice);
+    expect_has("echo '{\"review\":\"designs/d.json\"}' >all/s.json; @ test all/s.json --width 300",
+               3, "\"all/designs/d.json\" does not exist", "Write \"../designs/d.json\".");
+    expect_has("sed -i s,../,../../, all/sub/good.json; @ test all/sub", 0, "PASSED");
+}
+
+/* Each way to name a design or scenario; %s is the file. */
+static const char *const readers[] = {"run %s --report r.md",
+                                      "check %s",
+                                      "test %s",
+                                      "faults %s",
+                                      "explain %s 1",
+                                      "drill %s",
+                                      "campaign %s --years 2",
+                                      "compare %s designs/two-node.json --years 2",
+                                      "sweep %s",
+                                      "weak-points %s --single-only",
+                                      "weak-points designs/two-node.json --against %s",
+                                      "assess %s",
+                                      "assess designs/two-node.json --report r.md --scenario %s"};
+
+/* The command reads nothing, and has this one message. */
+static void check_refusal(const char *reader, const char *file, const char *meant)
+{
+    const char *at = strstr(reader, "%s");
+    expect_is(formatted("@ %.*s%s%s 2>&1", (int)(at - reader), reader, file, at + 2), 3,
+              formatted("clustersim: %s does not exist; did you mean %s?\n", file, meant));
+}
+
+Test(inputs, a_name_without_its_folder_does_not_find_the_library)
+{
+    for (size_t i = 0; i < CS_LEN(readers); i++) {
+        check_refusal(readers[i], "node-restart.json", "nodes/node-restart.json" OF_LIBRARY);
+        check_refusal(readers[i], "scenarios/node-restart.json",
+                      "nodes/node-restart.json" OF_LIBRARY);
+    }
+    expect_is("ls", 0, "");
+    check_refusal("test %s", "node-restart", "nodes/node-restart.json" OF_LIBRARY);
+    check_refusal("run %s", "xp-disk-l*.json", "xprotect/xp-disk-l*.json" OF_LIBRARY);
+    check_refusal("run %s", "challenge-interrupted.json",
+                  "regressions/witness/challenge-interrupted.json" OF_LIBRARY);
+    check_refusal("check %s", "standalone.json",
+                  "availability/standalone.json or designs/standalone.json" OF_LIBRARY);
+}
+
+Test(inputs, the_users_own_file_is_suggested_before_that_of_the_library)
+{
+    expect_status("mkdir -p a x/y/z; touch a/node-restart.json x/y/z/node-restart.json", 0);
+    for (size_t i = 0; i < CS_LEN(readers); i++) {
+        check_refusal(readers[i], "node-restart.json", "a/node-restart.json");
+    }
+    check_refusal("init suite s --design %s", "node-restart.json", "a/node-restart.json");
+    check_refusal("test %s --strict", "node-restart.json", "a/node-restart.json");
+    expect_status("cp -r a b", 0);
+    check_refusal("run %s", "node-restart.json", "a/node-restart.json or b/node-restart.json");
+    expect_status("rm -r a b", 0);
+    check_refusal("run %s", "node-restart.json", "x/y/z/node-restart.json");
+}
+
+/* Runs the command again with the path that its error suggests. */
+#define AS_SUGGESTED(command, file)                                                                \
+    "@ " command " \"$(@ " command " " file " 2>&1 | sed 's/.*did you mean //; s/ of the.*//')\""
+
+Test(inputs, the_suggested_path_of_the_library_works)
+{
+    expect_has(AS_SUGGESTED("test", "node-restart.json"), 0, "PASSED: 1 test case");
+    expect_has(AS_SUGGESTED("test --strict", "node-restart.json"), 0, "PASSED: 1 test case");
+    expect_has(AS_SUGGESTED("test --list", "regressions"), 0, "/regressions/witness/");
+    expect_has(AS_SUGGESTED("init scenario --design", "two-node.json"), 0, "designs/two-node.json");
+    expect_has("mkdir nodes; " AS_SUGGESTED("test", "node-restart.json"), 0, "PASSED: 1 test case");
+    expect_has("mkdir scenarios; " AS_SUGGESTED("test", "node-restart.json"), 0,
+               "PASSED: 1 test case");
+}
+
+Test(inputs, all_missing_files_are_named_and_a_build_server_hears_of_them)
+{
+    expect_says("@ test nothing.json node-restart.json --junit j.xml", 3,
+                "nothing.json does not exist\n", "node-restart.json does not exist; did you mean");
+    expect_has("cat j.xml", 0, "<error", "node-restart.json does not exist");
 }
 
 Test(inputs, a_file_of_the_library_is_named)
 {
     expect_has("@ run nodes/node-restart.json --runs 1 2>/dev/null", 0, "\n" LIBRARY "/");
-    expect_says("@ run xprotect.json --fault 'PowerLoss Cluster1' --runs 1 --quiet", 0,
+    expect_says("@ run designs/xprotect.json --fault 'PowerLoss Cluster1' --runs 1 --quiet", 0,
                 "/scenarios/designs/xprotect.json\n");
     expect_has("@ test scenarios --only node-restart 2>/dev/null", 0, LIBRARY);
     expect_is("for c in 'run --runs 1' check test faults 'campaign --years 2'; do "
@@ -50,42 +131,51 @@ Test(inputs, a_file_of_the_library_is_named)
 
 Test(inputs, a_missing_folder_does_not_pass_with_the_library)
 {
-    expect_says("@ test regressions", 3, "/scenarios/regressions of the scenario library?");
-    expect_says("@ test '*.json'", 3, "is not in the current folder");
-    expect_says("@ run '*.json'", 3, "is not in the current folder");
-    expect_says("@ test node-restart.json", 3, "is not in the current folder");
+    check_refusal("test %s", "regressions", "scenarios/regressions" OF_LIBRARY);
+    check_refusal("test %s", "regressions/roles", "scenarios/regressions/roles" OF_LIBRARY);
+    expect_says("@ test '*.json'", 3, "*.json does not exist\n");
+    expect_says("@ run '*.json'", 3, "*.json cannot be read");
     expect_says("@ test scenarios --strict", 3, "needs its full path");
+    expect_says("@ weak-points designs/two-node.json --strict", 3, "needs its full path");
 }
 
-Test(inputs, former_paths_are_those_of_the_librarys_own_files)
+Test(inputs, a_path_in_a_copy_of_the_library_needs_the_folder_of_its_subject)
 {
-    expect_has(COPY "@ run library/node-restart.json --runs 1", 0,
-               LIBRARY "library/nodes/node-restart.json\n");
-    expect_has("@ test library/node-restart.json --require-golden --tap -", 0,
-               "ok 1 - library/node-restart\n");
-    expect_is("@ test 'library/xp-disk-l*.json' --list", 0, "library/xp-disk-lost\n");
-    expect_has("echo '{\"scenarios\":[\"library/node-restart.json\"]}' >s.json; @ test s.json", 0,
-               LIBRARY "library/nodes/node-restart.json\n");
-    expect_says("cp library/nodes/node-restart.json library/nodes/own.json; @ run library/own.json",
-                3, "Did you mean library/nodes/own.json?");
-    expect_says("@ test 'library/own.js*'", 3, "does not exist");
-    expect_says("mkdir -p own/nodes; cp library/nodes/node-restart.json own/nodes; "
-                "@ run own/node-restart.json",
-                3, "Did you mean own/nodes/node-restart.json?");
+    expect_says(COPY "@ run library/node-restart.json", 3,
+                "Did you mean library/nodes/node-restart.json?");
+    check_refusal("test %s", "library/node-restart.json", "library/nodes/node-restart.json");
+    check_refusal("test %s", "library/xp-disk-l*.json", "library/xprotect/xp-disk-l*.json");
+    check_refusal("test %s", "library/*.json", "library");
+    expect_says("@ init suite s --design library/two-node.json", 3,
+                "Did you mean library/designs/two-node.json?");
 }
 
-Test(inputs, every_former_path_leads_to_a_file)
+#define SUITE_OF(path) "echo '{\"scenarios\":[\"" path "\"]}' >s.json; @ test s.json --width 300"
+
+Test(inputs, a_stored_suite_finds_a_file_of_the_library_by_its_unique_name)
 {
-    size_t names = 0;
-#define FORMER(folder, list)                                                                       \
-    expect_is("cd " CS_SOURCE_DIR "/scenarios && for name in " list "; do "                        \
-              "echo $(dirname " folder ")/$name.json; done | xargs @ check 2>&1 | "                \
-              "grep -c 'cannot be read'",                                                          \
-              1, "0\n");                                                                           \
-    names++;
-#include "cli/former_paths.def"
-#undef FORMER
-    cr_expect_gt(names, 10);
+    expect_has(COPY SUITE_OF("library/node-restart.json") " --require-golden --details", 0,
+               "s:library/node-restart ", LIBRARY "library/nodes/node-restart.json\n");
+    expect_has(SUITE_OF("library/regressions/challenge-interrupted.json"), 0,
+               LIBRARY "library/regressions/witness/challenge-interrupted.json\n");
+    expect_has(
+        "cp library/nodes/node-restart.json library/names; " SUITE_OF("library/node-restart.json"),
+        3, "an existing file or folder");
+    expect_has("mkdir -p own/nodes; cp library/nodes/node-restart.json own/nodes; " SUITE_OF(
+                   "own/node-restart.json"),
+               3, "Did you mean \"own/nodes/node-restart.json\"?");
+}
+
+Test(inputs, a_stored_part_finds_a_file_of_the_library_by_its_unique_name)
+{
+    expect_status(COPY
+                  "sed s,[.][.]/designs,designs, library/availability/guide.json >guide; "
+                  "mv guide library/guide.json; for k in 1 2; do @ campaign library/guide.json "
+                  "--years 4 --replication 30d --method plain --shard $k/2 --part p$k; done",
+                  0);
+    expect_has("@ merge p1 p2 --json | jq -c .services | tee before", 0, "downtimeYear_us");
+    expect_status("rm library/guide.json; @ merge p1 p2 --json | jq -c .services | cmp - before",
+                  0);
 }
 
 Test(inputs, only_and_skip_may_leave_out_the_folder)
@@ -93,20 +183,6 @@ Test(inputs, only_and_skip_may_leave_out_the_folder)
     expect_is(MOVED "@ test all --only all/moved --list", 0, "all/old/moved\n");
     expect_says("@ test all --skip 'all/*o*'", 2, "the options exclude all 2");
     expect_says("@ test all --only all/bad-1", 2, "matches none of the 2 test cases");
-}
-
-/* No scenario lies in scenarios/ itself: a shell would expand this pattern to it alone, and `test`
- * would pass without having run the others. */
-Test(inputs, the_pattern_of_the_whole_library_still_stands_for_it)
-{
-    expect_is("cd " CS_SOURCE_DIR " && test $(@ test scenarios/*.json --list | wc -l) -gt 140 && "
-              "test $(@ test scenarios/regressions/*.json --list | wc -l) -ge 85 && echo all",
-              0, "all\n");
-}
-
-Test(inputs, the_librarys_scenarios_name_designs_that_exist)
-{
-    expect_lacks("@ test " CS_SOURCE_DIR "/scenarios --json", 0, "\"summary\"", "parent folder");
 }
 
 Test(inputs, a_file_beyond_a_limit_is_refused_by_its_size)

@@ -151,24 +151,22 @@ static struct cs_input input_at(const struct load *load, const char *path)
     return input;
 }
 
-/* Looks for the design file `name` beside the scenario's file, and then in the parent folder. */
-static struct cs_input find_design(struct load *load, const cJSON *name, const char *file)
+/* The design that the scenario in `file` calls `name`. */
+static struct cs_input named_design(const struct load *load, const cJSON *name, const char *file)
 {
-    struct cs_reader *reader = &load->reader;
-    const char *path = name->valuestring;
-    const struct cs_input beside = input_at(load, cs_file_beside(reader->arena, file, path));
-    if (beside.fault != cs_file_is_missing || cs_file_is_absolute(path)) {
-        return beside;
+    return input_at(load, cs_file_beside(load->reader.arena, file, name->valuestring));
+}
+
+/* A sentence, after a blank, on what the scenario in `file` may mean by the missing design `name`;
+ * "" if there is nothing to suggest. */
+static const char *design_meant(struct cs_reader *reader, const char *name, const char *file)
+{
+    struct cs_arena *arena = reader->arena;
+    if (!cs_file_is_absolute(name) && cs_file_is_regular(cs_file_above(arena, file, name))) {
+        return cs_arena_printf(arena, " The path is relative to the scenario's folder. Write %s.",
+                               cs_quoted(reader, cs_arena_printf(arena, "../%s", name)));
     }
-    const struct cs_input above = input_at(load, cs_file_above(reader->arena, file, path));
-    if (above.fault == NULL) {
-        cs_warn(reader, name,
-                "The design is not beside the scenario, so %s was read from the parent folder. "
-                "Write %s.",
-                cs_quoted(reader, above.file),
-                cs_quoted(reader, cs_arena_printf(reader->arena, "../%s", path)));
-    }
-    return above.fault == cs_file_is_missing ? beside : above;
+    return cs_meant(reader, cs_file_nearest(arena, cs_file_beside(arena, file, name)));
 }
 
 static bool names_file(const cJSON *design)
@@ -200,7 +198,7 @@ static cJSON *design_of(struct load *load, const cJSON *scenario, const char *fi
                  "Other files cannot be opened here. Include the design as an object.");
         return NULL;
     }
-    const struct cs_input input = find_design(load, design, file);
+    const struct cs_input input = named_design(load, design, file);
     *design_file = input.file;
     if (input.fault == NULL) {
         return tree_of(load, &input);
@@ -209,12 +207,12 @@ static cJSON *design_of(struct load *load, const cJSON *scenario, const char *fi
         cs_diags_unread(reader->diags, input.file, input.fault);
         return NULL;
     }
-    const char *nearest = input.fault == cs_file_is_missing
-                              ? cs_file_nearest(reader->arena, input.file)
-                              : NULL;
+    const char *meant = input.fault == cs_file_is_missing
+                            ? design_meant(reader, design->valuestring, file)
+                            : "";
     reader->diags->file_failed = true;
     cs_error(reader, design, "The design %s cannot be read: %s.%s", cs_quoted(reader, input.file),
-             input.fault, cs_meant(reader, nearest));
+             input.fault, meant);
     return NULL;
 }
 
@@ -229,7 +227,7 @@ struct cs_input cs_input_of_design(struct cs_arena *arena, const struct cs_load_
     apply_sets(&load, root, false, true);
     const cJSON *design = cs_json_member(root, "design");
     if (names_file(design) && !load.options->closed) {
-        input = find_design(&load, design, request->input->file);
+        input = named_design(&load, design, request->input->file);
     }
     end(&load);
     return input;
