@@ -338,7 +338,8 @@ static int find(struct session *session)
                               .rules = session->rules.rules,
                               .n_rules = session->rules.n_rules,
                               .with_stories = session->rules.require_golden ||
-                                              session->rules.update};
+                                              session->rules.update || session->rules.strict,
+                              .guards_renames = session->rules.strict && !session->rules.update};
     for (size_t i = 0; i < args->n_operands; i++) {
         struct cs_text why = {0};
         int one = cs_plan_add(found, args->operands[i], &why);
@@ -347,6 +348,9 @@ static int find(struct session *session)
         }
         status = cs_worse(status, one);
         cs_text_free(&why);
+    }
+    if (found->guards_renames) {
+        cs_plan_add_orphans(found);
     }
     cs_plan_sort(found);
     return status;
@@ -618,7 +622,8 @@ static const struct cs_option options[] = {
     {"watch", NULL, "run again after each change of a file, until Ctrl-C"},
     {"fail-fast", NULL, "stop after the first case that fails"},
     {"strict", NULL,
-     "fail on warnings; with --random, on violations that docs/reference/exceptions.md allows"},
+     "fail on warnings and on golden files without a scenario; with --random, on violations that "
+     "docs/reference/exceptions.md allows"},
     {"seeds", "N", "run each case with N random seeds; report each expectation once"},
     {"repeat", "N", "run each case N times; fail if the traces differ"},
     {"max-time", "DURATION", "limit of the simulated time of a case (default: none)"},
@@ -665,7 +670,7 @@ const struct cs_command cs_command_test = {
             "- passed: all expectations and documented outcomes were met\n"
             "- failed: one was not met, an action had no effect, the run differs from its golden "
             "file (golden/NAME.story) or from a repetition, a limit was exceeded, or --strict "
-            "found a warning\n"
+            "found a warning or a golden file without a scenario\n"
             "- undecided: the run ended too early, or no expectation, rule or target was tested\n"
             "- error: the file is invalid or cannot be read\n"
             "- skipped: it was not run, because of --fail-fast or Ctrl-C\n"

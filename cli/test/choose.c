@@ -3,6 +3,7 @@
 
 #include "cli/paths.h"
 #include "cli/patterns.h"
+#include "cli/system/os.h"
 #include "cli/test/plan.h"
 
 bool cs_glob(const char *pattern, const char *text)
@@ -145,6 +146,35 @@ static const char **complete_patterns(const struct cs_plan *plan, const char *co
     return complete;
 }
 
+static bool is_skipped(const struct cs_planned *test, const struct cs_choice *choice)
+{
+    return any(test, is_named, choice->skip, choice->n_skip) ||
+           any(test, is_tagged, choice->skip_tags, choice->n_skip_tags);
+}
+
+static bool is_chosen(const struct cs_planned *test, const struct cs_choice *choice)
+{
+    return (choice->n_only == 0 || any(test, is_named, choice->only, choice->n_only)) &&
+           (choice->n_tags == 0 || any(test, is_tagged, choice->tags, choice->n_tags)) &&
+           !is_skipped(test, choice);
+}
+
+/* Whether a chosen scenario lacks a golden file in the folder of `orphan`: it may be renamed. */
+static bool may_be_of_chosen(const struct cs_plan *plan, const struct cs_choice *choice,
+                             const struct cs_planned *orphan)
+{
+    struct cs_arena *arena = cs_arena_new(CS_ARENA_LIMIT);
+    const char *folder = cs_path_folder(arena, orphan->file);
+    bool may_be = false;
+    for (size_t i = 0; i < plan->count && !may_be; i++) {
+        const char *golden = cs_plan_golden(arena, &plan->cases[i]);
+        may_be = golden != NULL && strcmp(cs_path_folder(arena, golden), folder) == 0 &&
+                 is_chosen(&plan->cases[i], choice) && cs_os_type(golden) == CS_OS_NOTHING;
+    }
+    cs_arena_free(arena);
+    return may_be;
+}
+
 bool cs_plan_choose(struct cs_plan *plan, const struct cs_choice *asked, struct cs_text *why,
                     struct cs_text *doubts)
 {
@@ -159,17 +189,19 @@ bool cs_plan_choose(struct cs_plan *plan, const struct cs_choice *asked, struct 
     }
     (void)find_idle(plan, is_named, choice->skip, choice->n_skip, "skip", doubts);
     (void)find_idle(plan, is_tagged, choice->skip_tags, choice->n_skip_tags, "skip-tag", doubts);
-    size_t wanted = 0;
+    bool *chosen = CS_NEW_ARRAY(plan->arena, bool, plan->count + 1);
     for (size_t i = 0; i < plan->count; i++) {
         const struct cs_planned *test = &plan->cases[i];
-        bool chosen = (choice->n_only == 0 || any(test, is_named, choice->only, choice->n_only)) &&
-                      (choice->n_tags == 0 || any(test, is_tagged, choice->tags, choice->n_tags)) &&
-                      !any(test, is_named, choice->skip, choice->n_skip) &&
-                      !any(test, is_tagged, choice->skip_tags, choice->n_skip_tags);
-        if (chosen && (choice->shards == 0 || wanted % choice->shards == choice->shard - 1)) {
-            plan->cases[kept++] = *test;
+        chosen[i] = is_chosen(test, choice) ||
+                    (test->is_story && plan->guards_renames && !is_skipped(test, choice) &&
+                     may_be_of_chosen(plan, choice, test));
+    }
+    size_t wanted = 0;
+    for (size_t i = 0; i < plan->count; i++) {
+        if (chosen[i] && (choice->shards == 0 || wanted % choice->shards == choice->shard - 1)) {
+            plan->cases[kept++] = plan->cases[i];
         }
-        wanted += chosen;
+        wanted += chosen[i];
     }
     if (wanted == 0) {
         cs_text_printf(why, "no test case is left: the options exclude all %zu", plan->count);

@@ -111,6 +111,41 @@ static void look_at_golden(struct cs_plan *plan, const char *folder, const char 
     }
 }
 
+const char *cs_plan_golden(struct cs_arena *arena, const struct cs_planned *test)
+{
+    const bool has_scenario = !test->is_suite && !test->is_review && !test->is_story;
+    return has_scenario ? cs_golden_path(arena, test->file) : NULL;
+}
+
+void cs_plan_add_orphans(struct cs_plan *plan)
+{
+    const char **folders = NULL;
+    size_t n_folders = 0;
+    for (size_t i = 0; i < plan->count; i++) {
+        const char *golden = cs_plan_golden(plan->arena, &plan->cases[i]);
+        const char *folder = golden == NULL ? NULL : cs_path_folder(plan->arena, golden);
+        size_t at = n_folders;
+        while (at > 0 && !cs_same_text(folders[at - 1], folder)) {
+            at--;
+        }
+        if (folder != NULL && at == 0) {
+            CS_APPEND(plan->arena, folders, n_folders) = folder;
+        }
+    }
+    for (size_t i = 0; i < n_folders; i++) {
+        struct cs_os_entry *entries = NULL;
+        size_t count = 0;
+        struct cs_text why = {0};
+        const bool is_listed = cs_os_list(plan->arena, folders[i], &entries, &count, &why);
+        cs_text_free(&why);
+        for (size_t k = 0; is_listed && k < count; k++) {
+            if (entries[k].name[0] != '.' && entries[k].type != CS_OS_FOLDER) {
+                look_at_golden(plan, folders[i], entries[k].name);
+            }
+        }
+    }
+}
+
 int cs_plan_walk(struct cs_plan *plan, const char *folder, unsigned depth, struct cs_text *why)
 {
     struct cs_os_entry *entries = NULL;

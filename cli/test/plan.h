@@ -45,6 +45,7 @@ struct cs_plan {
     size_t of[CS_MET_KINDS]; /* of each kind; counted by cs_plan_sort */
     bool in_suite;           /* the search of a suite: other suites are ignored */
     bool with_stories;       /* each golden file without a scenario is a test case that fails */
+    bool guards_renames;     /* no choice of files, names or tags hides that of a renamed test */
 };
 
 /* Selects test cases. A pattern matches the whole name, or its part after the last slash. A test
@@ -61,6 +62,13 @@ struct cs_choice {
  * can be tested; then `why` has a sentence. A file in a folder that is broken becomes a case:
  * running it says what is wrong. */
 CS_MUST_USE int cs_plan_add(struct cs_plan *plan, const char *path, struct cs_text *why);
+
+/* Adds the golden files without a scenario in the folders of the test cases, also if a scenario was
+ * named alone or by a suite. Call after the last cs_plan_add. */
+void cs_plan_add_orphans(struct cs_plan *plan);
+
+/* The golden file of the test case's scenario, which need not exist; NULL: it has no scenario. */
+const char *cs_plan_golden(struct cs_arena *arena, const struct cs_planned *test);
 
 /* Puts the cases in order, each once, and counts what was met. Call after the last cs_plan_add. */
 void cs_plan_sort(struct cs_plan *plan);

@@ -8,7 +8,6 @@
 
 Test(library, every_scenario_holds)
 {
-    /* A golden file without a scenario is only mentioned. */
     expect_lacks("@ test " CS_SOURCE_DIR "/scenarios --require-golden --strict --details", 0,
                  "PASSED", "golden");
 }

@@ -126,6 +126,39 @@ Test(golden, without_a_scenario_is_counted)
               "[\"all/golden/good.story\"]\n");
 }
 
+Test(golden, of_a_renamed_test_fails_a_strict_run_however_the_test_is_chosen)
+{
+    static const char *const choices[] = {"all",
+                                          "all/better.json",
+                                          "'all/*.json'",
+                                          "folder.json",
+                                          "file.json",
+                                          "all --only better",
+                                          "all --tag main",
+                                          "all --seeds 2",
+                                          "all all/better.json"};
+    expect_has(MADE "sed 's/^{/{\"tags\":[\"main\"],/' all/good.json >all/better.json; "
+                    "rm all/good.json; echo '{\"scenarios\":[\"all\"]}' >folder.json; "
+                    "echo '{\"scenarios\":[\"all/better.json\"]}' >file.json; @ test all",
+               0, "PASSED");
+    for (size_t i = 0; i < CS_LEN(choices); i++) {
+        expect_has(formatted("@ test %s --strict --width 200", choices[i]), 1, "FAILED: 1 of 2 ",
+                   "The golden file all/golden/good.story has no scenario");
+    }
+    expect_has("mv all/golden/good.story all/golden/better.story; @ test all --strict", 0,
+               "PASSED");
+}
+
+Test(golden, of_a_deleted_test_fails_a_strict_run_unless_other_tests_are_chosen)
+{
+    expect_has(MADE "cp all/golden/good.story all/golden/gone.story; @ test all --strict", 1,
+               "all/golden/gone.story has no scenario");
+    expect_has("@ test all --strict --only good", 0, "PASSED: 1 test case");
+    expect_is("@ test all/good.json --strict --update >log && ls all/golden", 0,
+              "gone.story\ngood.story\n");
+    expect_is("@ test all --strict --update >log && ls all/golden", 0, "good.story\n");
+}
+
 Test(golden, without_a_scenario_is_deleted_by_an_update)
 {
     expect_has(MADE
