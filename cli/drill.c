@@ -5,9 +5,12 @@
 #include "cli/options.h"
 #include "cli/outputs.h"
 #include "cli/paths.h"
+#include "cli/system/os.h"
 #include "cli/warnings.h"
 #include "oracle/polled/judge.h"
 #include "reports/language/numbers.h"
+#include "scenarios/src/reader/file.h"
+#include "scenarios/src/reader/json.h"
 #include "study/drill/plan.h"
 
 /* An error for each step that the drill can't have, or only in a laboratory. */
@@ -105,6 +108,36 @@ static void print_screen(struct cs_paper *paper, struct cs_arena *arena,
                   "`clustersim judge`.");
 }
 
+/* Whether nothing is lost with the file: it is empty, or a script that can be written again. */
+static bool is_replaceable(struct cs_arena *arena, const char *file)
+{
+    struct cs_text bytes = {0};
+    const bool is_replaceable = cs_file_read_regular(file, CS_JSON_BYTES, &bytes) == NULL &&
+                                (bytes.length == 0 ||
+                                 cs_drill_script_is_unedited(arena, bytes.bytes, bytes.length));
+    cs_text_free(&bytes);
+    return is_replaceable;
+}
+
+/* Returns CS_EXIT_USAGE after a message if the script must not be written to `file`. */
+static int check_output(const struct cs_args *args, const char *file)
+{
+    if (file[0] == '\0') {
+        return cs_usage_error(args, "--out requires a file name, or - for standard output");
+    }
+    if (!cs_args_has(args, "out") && !cs_outputs_reserve("out", file)) {
+        return CS_EXIT_USAGE;
+    }
+    if (strcmp(file, "-") == 0 || cs_os_type(file) != CS_OS_FILE || cs_args_has(args, "force") ||
+        is_replaceable(args->arena, file)) {
+        return CS_EXIT_HELD;
+    }
+    return cs_usage_error(args,
+                          "%s was edited, or is not a script with the checksum of drill: choose "
+                          "another name with -o, or add --force to overwrite it",
+                          file);
+}
+
 static int command(const struct cs_args *args)
 {
     int status = CS_EXIT_HELD;
@@ -114,8 +147,8 @@ static int command(const struct cs_args *args)
     if (!cs_paper_for(args, &out, &paper)) {
         return CS_EXIT_USAGE;
     }
-    if (file[0] == '\0') {
-        return cs_usage_error(args, "--out requires a file name, or - for standard output");
+    if (check_output(args, file) != CS_EXIT_HELD) {
+        return CS_EXIT_USAGE;
     }
     const struct cs_source *source = cs_open_input(args, args->arena, args->operands[0],
                                                    CS_SOURCE_SCENARIO);
@@ -150,6 +183,7 @@ static int command(const struct cs_args *args)
 
 static const struct cs_option options[] = {
     {"out", "FILE", "the script; - prints it (default: drill.ps1)"},
+    {"force", NULL, "overwrite a script that was edited, or a file that drill did not write"},
     {"laboratory", NULL, "allow steps that can damage the cluster or its data"},
     CS_SET_OPTION("design or scenario"),
     CS_WIDTH_OPTION,

@@ -78,4 +78,8 @@ struct cs_polls *cs_probes_watched(struct cs_arena *arena, const struct cs_drill
 void cs_drill_script(struct cs_arena *arena, const struct cs_drill_plan *plan,
                      const struct cs_source *source, struct cs_text *out);
 
+/* Whether the bytes are a script of cs_drill_script that still matches the checksum in its last
+ * line. Another encoding or other line ends are no edit. */
+bool cs_drill_script_is_unedited(struct cs_arena *arena, const char *bytes, size_t length);
+
 #endif

@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "scenarios/src/reader/save.h"
+#include "sim/base/spelling.h"
+#include "sim/trace/trace.h"
 #include "study/drill/planning.h"
 
 extern const char cs_drill_template[]; /* drill.ps1, embedded by cmake/layers.cmake */
@@ -151,9 +153,42 @@ static const char *put_until(struct cs_text *out, const char *from, const char *
     return found + strlen(mark);
 }
 
+/* The script without its byte order mark and carriage returns, which version control may change. */
+static const char *plain_text(struct cs_arena *arena, const char *bytes, size_t *length)
+{
+    const char *saved = cs_saved_text(arena, bytes, length);
+    char *text = cs_arena_text(arena, saved, *length);
+    size_t kept = 0;
+    for (size_t i = 0; i < *length; i++) {
+        text[kept] = text[i];
+        kept += text[i] != '\r';
+    }
+    *length = kept;
+    return text;
+}
+
+/* The last line of a script that begins with this plain text. Its length is always the same. */
+static const char *checksum_line(struct cs_arena *arena, const char *text, size_t length)
+{
+    return cs_arena_printf(arena,
+                           "# Checksum %016" PRIx64
+                           ": after an edit, \"clustersim drill\" replaces this file only with "
+                           "--force.\n",
+                           cs_digest_bytes(0, text, length));
+}
+
+bool cs_drill_script_is_unedited(struct cs_arena *arena, const char *bytes, size_t length)
+{
+    const char *text = plain_text(arena, bytes, &length);
+    const size_t line = strlen(checksum_line(arena, "", 0));
+    return length > line &&
+           memcmp(text + length - line, checksum_line(arena, text, length - line), line) == 0;
+}
+
 void cs_drill_script(struct cs_arena *arena, const struct cs_drill_plan *plan,
                      const struct cs_source *source, struct cs_text *out)
 {
+    const size_t start = out->length;
     struct cs_text scenario = {0};
     cs_scenario_save_line(source, plan->scenario->title, &scenario);
     cs_text_puts(out, "\xef\xbb\xbf"); /* without it, Windows PowerShell takes the file for ANSI */
@@ -162,4 +197,7 @@ void cs_drill_script(struct cs_arena *arena, const struct cs_drill_plan *plan,
     rest = put_until(out, rest, "'THE SCENARIO'");
     cs_text_puts(out, cs_powershell_string(arena, cs_text_keep(arena, &scenario)));
     cs_text_puts(out, rest);
+    size_t length = out->length - start;
+    const char *text = plain_text(arena, out->bytes + start, &length);
+    cs_text_puts(out, checksum_line(arena, text, length));
 }

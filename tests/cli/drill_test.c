@@ -88,6 +88,58 @@ Test(drill, says_which_limits_it_uses)
                "uses up the limit of restarts for Milestone XProtect Management Server");
 }
 
+#define WRITE "@ drill " CS_SOURCE_DIR "/scenarios/nodes/node-restart.json --laboratory"
+
+Test(drill, replaces_its_own_unedited_script)
+{
+    static const char *const changes[] = {
+        "true", "sed -i 's/$/\\r/' drill.ps1", ": >drill.ps1",
+        "tail -c +4 drill.ps1 | iconv -f UTF-8 -t UTF-16 >saved; mv saved drill.ps1"};
+    expect_has(WRITE " -o - --set title=Last >last; " WRITE, 0, "Wrote drill.ps1");
+    for (size_t i = 0; i < CS_LEN(changes); i++) {
+        expect_has(formatted(WRITE " >log; %s; " WRITE " --set title=Last && cmp last drill.ps1",
+                             changes[i]),
+                   0, "Wrote drill.ps1: Last");
+    }
+}
+
+Test(drill, needs_force_for_a_file_that_was_edited_or_is_not_its_own)
+{
+    static const char *const changes[] = {"sed -i 's/Interval = 1/Interval = 2/' drill.ps1",
+                                          "echo '# mine' >>drill.ps1",
+                                          "sed -i '$d' drill.ps1",
+                                          "tail -n 1 drill.ps1 >line; mv line drill.ps1",
+                                          "echo Get-Cluster >drill.ps1",
+                                          "printf 'PK\\3\\4\\0\\0' >drill.ps1"};
+    expect_has(WRITE " && cp drill.ps1 fresh", 0, "Wrote drill.ps1");
+    for (size_t i = 0; i < CS_LEN(changes); i++) {
+        expect_says(formatted("%s; cp drill.ps1 mine; " WRITE, changes[i]), 2,
+                    "drill.ps1 was edited", "--force");
+        expect_says(WRITE " -o mine", 2, "mine was edited", "--force");
+        expect_status("cmp mine drill.ps1 && ! cmp -s mine fresh", 0);
+        expect_has(WRITE " --force && cmp fresh drill.ps1", 0, "Wrote drill.ps1");
+    }
+}
+
+Test(drill, keeps_protected_files_even_with_force)
+{
+    static const char *const files[][2] = {
+        {RECORD, "the record of a drill"},
+        {SCENARIO, "a scenario"},
+        {CS_SOURCE_DIR "/scenarios/designs/two-node.json", "a design"},
+        {CS_SOURCE_DIR "/scenarios/nodes/golden/node-restart.story", "a golden file"},
+        {"$(find " CS_SOURCE_DIR "/docs/example-export -iname '*cluster.log' | head -n 1)",
+         "a real cluster log"}};
+    static const char *const options[] = {"", " --force", " --force -o drill.ps1"};
+    for (size_t i = 0; i < CS_LEN(files); i++) {
+        for (size_t k = 0; k < CS_LEN(options); k++) {
+            expect_says(formatted("cp %s drill.ps1; " WRITE "%s", files[i][0], options[k]), 2,
+                        formatted("would overwrite %s", files[i][1]));
+            expect_status(formatted("cmp %s drill.ps1", files[i][0]), 0);
+        }
+    }
+}
+
 Test(drill, warns_if_a_healthy_cluster_would_fail_it)
 {
     static const char write[] = "@ drill " CS_SOURCE_DIR "/scenarios/xprotect/xp-node-restart.json";
