@@ -456,7 +456,6 @@ static int command(const struct cs_args *args)
         {"machines", cs_document_machines},     {"properties", cs_document_properties},
         {"rules", cs_oracle_document},          {"checks", cs_check_document},
         {"remedies", cs_remedies_document},     {"actions", cs_document_actions},
-        {"scenarios", cs_document_actions}, /* its name in version 1.0 */
         {"trace", cs_document_kinds},           {"man", cs_document_man},
         {"completion", cs_document_completion}, {"components", cs_document_components},
         {"exceptions", document_exceptions},    {"failures", document_failures},

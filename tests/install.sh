@@ -58,7 +58,6 @@ library=$place/usr/share/clustersim/scenarios
 while read -r link; do
     [ -e "$library/$link" ] || fail "the README of the library links to $link, which is not installed"
 done < <(grep -o '](\.\./[^)#]*' "$library/README.md" | cut -c3-)
-tests/cli/docs/released-links.sh "$place/usr/share/clustersim" || fail "links of releases lead nowhere"
 mv "$place/usr" "$place/Moved here"
 works "$place/Moved here/bin"
 

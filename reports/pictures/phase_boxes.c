@@ -47,24 +47,24 @@ static enum cs_fixed_text text_of(const struct cs_story *story, const struct cs_
         {"disk online", CS_T_BRIEF_ROLES},
         {"address online", CS_T_BRIEF_ROLES},
         {"name online", CS_T_BRIEF_ROLES},
-        {"SQL start", CS_T_PHASE_SQL_START},
+        {"SQL Server start", CS_T_PHASE_SQL_START},
         {"analysis", CS_T_PHASE_RECOVERY},
         {"redo", CS_T_PHASE_RECOVERY},
         {"undo", CS_T_PHASE_RECOVERY},
-        {"recovery", CS_T_PHASE_RECOVERY},
+        {"database recovery", CS_T_PHASE_RECOVERY},
         {"backup", CS_T_BRIEF_BACKUP},
         {"restore", CS_T_BRIEF_RESTORE},
         {"start", CS_T_BRIEF_START},
         {"reconnect", CS_T_BRIEF_RECONNECT},
-        {"stepping in", CS_T_BRIEF_TAKEOVER},
-        {"still out", CS_T_BRIEF_ONGOING},
+        {"takeover", CS_T_BRIEF_TAKEOVER},
+        {"ongoing", CS_T_BRIEF_ONGOING},
         {"boot", CS_T_BRIEF_RESTART},
         {"shutdown", CS_T_BRIEF_RESTART},
         {"crash dump", CS_T_BRIEF_RESTART},
         {"service start", CS_T_BRIEF_RESTART},
         {"join", CS_T_BRIEF_RESTART},
         {"service restart", CS_T_BRIEF_RESTART},
-        {"forming", CS_T_BRIEF_RESTART},
+        {"cluster start", CS_T_BRIEF_RESTART},
         {"hypervisor restart", CS_T_PHASE_VM_RESTART},
         {"mirror switch", CS_T_PHASE_MIRROR_SWITCH},
         {"monitoring", CS_T_PHASE_MONITORING},
@@ -75,7 +75,7 @@ static enum cs_fixed_text text_of(const struct cs_story *story, const struct cs_
         {"pause", CS_T_PHASE_PAUSE},
         {"resynchronization", CS_T_PHASE_RESYNC},
     };
-    if (phase->is_chosen || strcmp(phase->name, "by hand") == 0) {
+    if (phase->is_chosen || strcmp(phase->name, "manual action") == 0) {
         return manual_text(story, phase);
     }
     for (size_t i = 0; i < CS_LEN(texts); i++) {

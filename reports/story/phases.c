@@ -24,24 +24,11 @@ static const char *fixed(const struct cs_story *story, enum cs_fixed_text text)
     return story->language->texts[text];
 }
 
-/* Names of phases that version 1.0 gave programs, and people read in other words. */
-static const struct {
-    enum cs_fixed_text label;
-    const char *name;
-} names[] = {
-    {CS_T_PHASE_SQL_START, "SQL start"},     {CS_T_PHASE_RECOVERY, "recovery"},
-    {CS_T_PHASE_STEPPING_IN, "stepping in"}, {CS_T_PHASE_BY_HAND, "by hand"},
-    {CS_T_PHASE_FORMING, "forming"},         {CS_T_PHASE_STILL_OUT, "still out"},
-};
-
 static void set_label(struct cs_phase *phase, const struct cs_story *story,
                       enum cs_fixed_text label)
 {
     phase->label = fixed(story, label);
     phase->name = cs_language_find("en")->texts[label];
-    for (size_t i = 0; i < CS_LEN(names); i++) {
-        phase->name = names[i].label == label ? names[i].name : phase->name;
-    }
 }
 
 static bool is_state(const struct cs_record *record, enum cs_part_id type, const char *from)

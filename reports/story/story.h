@@ -83,7 +83,7 @@ const char *cs_story_delay(const struct cs_story *story, const struct cs_delay *
 struct cs_phase {
     cs_time from, to;
     const char *label;       /* "detection", "regroup" … */
-    const char *name;        /* the same for programs: English, and as in version 1.0 */
+    const char *name;        /* the same for programs: always in English */
     const char *text;        /* what happened in it */
     const char *until;       /* what it waited for, alone: "until N1 is started"; NULL */
     const char *basis;       /* numbers and sources; "" when the trace gives none */

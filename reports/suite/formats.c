@@ -153,7 +153,7 @@ void cs_suite_junit(struct cs_text *out, const struct cs_suite *suite)
     struct cs_text simulated = {0};
     char events[NUMBER];
     char time[NUMBER];
-    cs_text_tight_span(&simulated, suite->simulated);
+    cs_text_span(&simulated, suite->simulated);
     (void)snprintf(events, sizeof events, "%" PRIu64, suite->events);
     const char *const properties[][2] = {
         {"simulated", simulated.bytes},

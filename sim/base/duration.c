@@ -91,18 +91,6 @@ void cs_text_span(struct cs_text *out, cs_time span)
     cs_text_puts(out, " s");
 }
 
-void cs_text_tight_span(struct cs_text *out, cs_time span)
-{
-    if (span >= CS_HOUR) {
-        cs_text_printf(out, "%" PRId64 "h ", span / CS_HOUR);
-    }
-    if (span >= CS_MINUTE) {
-        cs_text_printf(out, "%" PRId64 "m ", span / CS_MINUTE % 60);
-    }
-    add_seconds(out, span % CS_MINUTE);
-    cs_text_puts(out, "s");
-}
-
 /* ---- Reading ---- */
 
 enum { LONGEST = 100, ROOM = 4 * LONGEST + 1 }; /* characters of a duration, and their bytes */

@@ -178,16 +178,14 @@ Test(duration, whatever_is_printed_can_be_read_back)
                                      (11 + cs_stream_next(&stream) % 53));
         static const cs_time units[] = {1, CS_MS, CS_SECOND, CS_MINUTE, CS_HOUR, CS_DAY};
         duration -= duration % units[cs_stream_next(&stream) % CS_LEN(units)];
-        struct cs_text texts[4] = {{0}, {0}, {0}, {0}};
+        struct cs_text texts[3] = {{0}, {0}, {0}};
         char buffer[40];
         cs_text_puts(&texts[0], cs_duration_text(duration, buffer, sizeof buffer));
         cs_text_span(&texts[1], duration);
-        cs_text_tight_span(&texts[2], duration);
-        cs_text_puts(&texts[3], cs_clock_text(duration, buffer, sizeof buffer));
+        cs_text_puts(&texts[2], cs_clock_text(duration, buffer, sizeof buffer));
         expect_back(&texts[0], duration);
         expect_back(&texts[1], duration);
-        expect_back(&texts[2], duration);
-        expect_back(&texts[3], duration - duration % CS_MS); /* has milliseconds */
+        expect_back(&texts[2], duration - duration % CS_MS); /* has milliseconds */
     }
 }
 

@@ -78,23 +78,6 @@ Test(links, lead_to_files_and_headings)
     cr_expect_gt(count, 400, "only %d links were found", count);
 }
 
-#define RELEASED_LINKS CS_SOURCE_DIR "/tests/cli/docs/released-links.sh "
-
-Test(links, of_releases_lead_to_their_text)
-{
-    expect_is(RELEASED_LINKS CS_SOURCE_DIR " >&2 && echo found", 0, "found\n");
-}
-
-Test(links, of_releases_are_missed_without_their_page_anchor_or_text)
-{
-    expect_is("cp -R " CS_SOURCE_DIR "/docs . && rm docs/rules.md && " RELEASED_LINKS ".", 1,
-              "docs/rules.md: there is no such file\n");
-    expect_has("sed -i /what-fails-by-itself/d docs/scenarios.md && " RELEASED_LINKS ".", 1,
-               "docs/scenarios.md#what-fails-by-itself: there is no such anchor");
-    expect_has("echo '# Facts' >docs/specification/facts.md && " RELEASED_LINKS ".", 1,
-               "docs/facts.md: does not lead to");
-}
-
 Test(links, in_the_program_name_pages_that_exist)
 {
     expect_has("pages=$(grep -aoE 'docs/[a-z/-]+[.]md' @ | sort -u) && cd " CS_SOURCE_DIR
@@ -102,15 +85,14 @@ Test(links, in_the_program_name_pages_that_exist)
                0, "docs/trace.md");
 }
 
-/* Every page can be reached from the index of its folder, unless it only points to another. */
+/* Every page can be reached from the index of its folder. */
 Test(links, of_the_indexes_reach_every_page)
 {
-    expect_is(
-        "cd " CS_SOURCE_DIR "/docs && for page in *.md specification/*.md; do "
-        "name=$(basename $page); [ $name = README.md ] || grep -q '^This page is now' $page || "
-        "grep -qF \"]($name)\" $(dirname $page)/README.md || echo $page; done | wc -l | "
-        "sed 's/^/missing: /'",
-        0, "missing: 0\n");
+    expect_is("cd " CS_SOURCE_DIR "/docs && for page in *.md specification/*.md; do "
+              "name=$(basename $page); [ $name = README.md ] || "
+              "grep -qF \"]($name)\" $(dirname $page)/README.md || echo $page; done | wc -l | "
+              "sed 's/^/missing: /'",
+              0, "missing: 0\n");
 }
 
 Test(links, of_the_list_of_assumptions_reach_each_one_in_order)

@@ -7,11 +7,11 @@ const NAMES: Readonly<Record<string, readonly string[]>> = {
     'Failure detection': ['detection', 'regroup', 'arbitration'],
     'Role start': ['disk online', 'address online', 'name online', 'coming online'],
     'Role stop': ['going offline'],
-    'SQL Server start': ['SQL start'],
-    'Database recovery': ['analysis', 'redo', 'undo', 'recovery'],
-    'Manual action': ['by hand'],
-    'Not recovered': ['still out'],
-    Takeover: ['stepping in'],
+    'SQL Server start': ['SQL Server start'],
+    'Database recovery': ['analysis', 'redo', 'undo', 'database recovery'],
+    'Manual action': ['manual action'],
+    'Not recovered': ['ongoing'],
+    Takeover: ['takeover'],
 };
 
 function nameOf({ phase, text }: Phase): string {
