@@ -162,13 +162,18 @@ void cs_library_json(struct cs_text *out)
     }
 }
 
+void cs_library_forget(void)
+{
+    cs_arena_free(noted.arena);
+    noted.arena = NULL;
+    noted.count = 0;
+    noted.is_named = false;
+}
+
 void cs_library_end(void)
 {
     if (noted.count > 0 && !noted.is_named) {
         cs_say("note: from the scenario library: %s", noted_text());
     }
-    cs_arena_free(noted.arena);
-    noted.arena = NULL;
-    noted.count = 0;
-    noted.is_named = false;
+    cs_library_forget();
 }

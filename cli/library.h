@@ -30,6 +30,9 @@ void cs_library_print(struct cs_paper *paper);
 /* Adds what was noted to the last object in `out`, as its member "fromLibrary". */
 void cs_library_json(struct cs_text *out);
 
+/* Forgets what was noted, because the command reads none of it. */
+void cs_library_forget(void);
+
 /* Forgets what was noted. If no result has named it, a message does. */
 void cs_library_end(void);
 

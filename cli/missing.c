@@ -207,8 +207,12 @@ int cs_missing_check(const struct cs_args *args)
             }
         }
     }
-    for (size_t i = 0; i < missing.count && missing.has_namesake; i++) {
+    if (!missing.has_namesake) {
+        return CS_EXIT_HELD;
+    }
+    for (size_t i = 0; i < missing.count; i++) {
         say_missing(args, &missing.list[i]);
     }
-    return missing.has_namesake ? CS_EXIT_ENVIRONMENT : CS_EXIT_HELD;
+    cs_library_forget();
+    return CS_EXIT_ENVIRONMENT;
 }

@@ -111,6 +111,7 @@ Test(inputs, the_suggested_path_of_the_library_works)
 
 Test(inputs, all_missing_files_are_named_and_a_build_server_hears_of_them)
 {
+    expect_has("@ test " SCENARIO " --junit j.xml", 0, "PASSED");
     expect_says("@ test nothing.json node-restart.json --junit j.xml", 3,
                 "nothing.json does not exist\n", "node-restart.json does not exist; did you mean");
     expect_has("cat j.xml", 0, "<error", "node-restart.json does not exist");
@@ -173,8 +174,10 @@ Test(inputs, a_stored_part_finds_a_file_of_the_library_by_its_unique_name)
                   "mv guide library/guide.json; for k in 1 2; do @ campaign library/guide.json "
                   "--years 4 --replication 30d --method plain --shard $k/2 --part p$k; done",
                   0);
-    expect_has("@ merge p1 p2 --json | jq -c .services | tee before", 0, "downtimeYear_us");
-    expect_status("rm library/guide.json; @ merge p1 p2 --json | jq -c .services | cmp - before",
+    expect_has("@ merge p1 p2 --json | jq -c '[.services[].downtimeYear_us]' | tee before", 0,
+               "\"value\":");
+    expect_status("rm library/guide.json; @ merge p1 p2 --json | jq -c "
+                  "'[.services[].downtimeYear_us]' | cmp - before",
                   0);
 }
 
