@@ -491,7 +491,7 @@ Test(advice, is_printed_where_runs_are_repeated)
         "maintenance with Cluster2' -e '^  --set .*node=Cluster2'; "
         "done; @ run $f --quiet --full --report r.html --report r.md --report r.json >t; "
         "grep -c 'Start the maintenance' r.html r.md r.json; "
-        "sed 's|designs/|" LIBRARY "&|' $f | @ run - --json | grep -c recommendations");
+        "sed 's|[.][.]/|" LIBRARY "|' $f | @ run - --json | grep -c recommendations");
     cr_expect_str_eq(outcome->out, "1\n1\n0\n0\n1\n1\nr.html:2\nr.md:2\nr.json:1\n0\n", "%s",
                      outcome->err);
     free(outcome);

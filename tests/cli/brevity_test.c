@@ -14,7 +14,7 @@
 Test(brevity, a_run_has_three_pages_and_each_says_that_it_is_simulated)
 {
     expect_is("@ run " CS_SOURCE_DIR
-              "/scenarios/xp-node-restart.json --confidentiality Confidential "
+              "/scenarios/xprotect/xp-node-restart.json --confidentiality Confidential "
               "--report-number R-2026-114" PAGES "; pdftotext r.pdf - | "
               "grep -c 'Simulation result, not measured.*Confidential, report R-2026-114'",
               0, "pages: 3\n3\n");

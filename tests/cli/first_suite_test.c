@@ -153,7 +153,8 @@ Test(first_suite, an_explanation_of_a_recovery_says_how_long_the_outage_was)
         {"xp-owner-power-loss.json node/Cluster1=Up", "Node Cluster1 was not Up from 00:10:21 to"}};
     for (size_t i = 0; i < CS_LEN(texts); i++) {
         char command[200];
-        (void)snprintf(command, sizeof command, LIBRARY "@ explain scenarios/%s", texts[i][0]);
+        (void)snprintf(command, sizeof command, LIBRARY "@ explain scenarios/xprotect/%s",
+                       texts[i][0]);
         measure_one(command, texts[i][1]);
     }
 }

@@ -419,7 +419,8 @@ static struct cs_trace *trace_of(struct cs_arena *arena, const char *scenario)
 {
     char command[512];
     (void)snprintf(command, sizeof command,
-                   "@ run " CS_SOURCE_DIR "/scenarios/%s.json --quiet --trace a.jsonl >/dev/null; "
+                   "@ run " CS_SOURCE_DIR
+                   "/scenarios/*/%s.json --quiet --trace a.jsonl >/dev/null; "
                    "cat a.jsonl",
                    scenario);
     struct outcome *outcome = shell(command);

@@ -147,7 +147,7 @@ Test(pdf, a_short_one_has_two_or_three_pages)
 {
     /* With much to say, on the smaller paper. */
     expect_is("for name in xp-install-in-order xp-six-hour-threshold node-restart; do "
-              "for paper in a4 letter; do @ run " CS_SOURCE_DIR "/scenarios/$name.json --runs 3 "
+              "for paper in a4 letter; do @ run " CS_SOURCE_DIR "/scenarios/*/$name.json --runs 3 "
               "--short --paper $paper --report o.pdf >/dev/null; " PAGES
               "; done; done | grep -cx '[23]'",
               0, "6\n");

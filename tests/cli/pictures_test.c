@@ -271,7 +271,7 @@ Test(pictures, what_no_longer_works_is_not_drawn_as_online_whatever_the_fault)
 {
     expect_is(
         "for i in frozen-node data-disk-path-lost last-network-lost; do @ run " CS_SOURCE_DIR
-        "/scenarios/$i.json --runs 1 --report x.svg >/dev/null; "
+        "/scenarios/*/$i.json --runs 1 --report x.svg >/dev/null; "
         "grep -oE '(Cluster Disk 2|App IP|disk Data): unavailable[^,]*, [0-9:]*–[0-9:]*' x.svg; "
         "done",
         0,
@@ -288,7 +288,7 @@ Test(pictures, a_dead_machine_writes_no_cluster_log)
 {
     expect_is(
         "for i in owner-power-loss frozen-node cluster-service-hang; do @ run " CS_SOURCE_DIR
-        "/scenarios/$i.json --runs 1 --report x.log >/dev/null; "
+        "/scenarios/nodes/$i.json --runs 1 --report x.log >/dev/null; "
         "sed -n '/^Current node: Cluster1/,/^$/s/.*\\(..:..:..\\)[.].*/\\1/p' x.log | head -1; "
         "grep -c 'Marking Route from Cluster2 .* as down' x.log || :; done",
         0, "00:31:58\n2\n00:21:11\n2\n00:12:11\n0\n");

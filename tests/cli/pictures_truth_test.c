@@ -5,7 +5,7 @@
 
 #include "tests/cli/support.h"
 
-#define RUN(name) "@ run " CS_SOURCE_DIR "/scenarios/" name ".json --runs 1 "
+#define RUN(name) "@ run " CS_SOURCE_DIR "/scenarios/xprotect/" name ".json --runs 1 "
 
 /* The texts of the diagram, one after the other. */
 #define TEXTS                                                                                      \

@@ -96,8 +96,8 @@ Test(coverage, what_covers_a_row_is_there)
 static double result_of(const char *command, const char *scenario, const char *program)
 {
     char text[2048];
-    (void)snprintf(text, sizeof text, "@ %s '" CS_SOURCE_DIR "/scenarios/%s.json' --json | jq '%s'",
-                   command, scenario, program);
+    (void)snprintf(text, sizeof text, "@ %s " SCENARIO_NAMED " --json | jq '%s'", command, scenario,
+                   program);
     struct outcome *outcome = shell(text);
     double result = strtod(outcome->out, NULL);
     free(outcome);
@@ -238,9 +238,9 @@ static void review(const char *file, const char *check, const char *expected)
 {
     char command[1024];
     (void)snprintf(command, sizeof command,
-                   "@ check --json --only %s %s/scenarios/%s.json | "
+                   "@ check --json --only %s " SCENARIO_NAMED " | "
                    "jq -e '[.findings[] | select(.check == \"%s\")] | length %s 0'",
-                   check, CS_SOURCE_DIR, file, check, expected);
+                   check, file, check, expected);
     struct outcome *outcome = shell(command);
     cr_expect_eq(outcome->status, 0, "%s, %s: not %s 0", file, check, expected);
     free(outcome);

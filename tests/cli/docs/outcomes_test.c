@@ -100,7 +100,7 @@ static const struct ids *passed_in(const char *scenario)
     }
     char command[1024];
     (void)snprintf(command, sizeof command,
-                   "@ run '" CS_SOURCE_DIR "/scenarios/%s.json' --json --runs 1 | "
+                   "@ run " SCENARIO_NAMED " --json --runs 1 | "
                    "jq -r '.rules[] | select(.exercised > 0 and .verdict == \"pass\") | .id'",
                    scenario);
     cr_assert_lt(n_runs, PAGE_ROWS_MAX);

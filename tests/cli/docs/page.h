@@ -35,4 +35,7 @@ int known(const struct ids *ids, const char *id);
 struct ids printed(const char *command);
 void forget(struct ids *ids);
 
+/* A word of a shell command: the library's file that a page calls %s. */
+#define SCENARIO_NAMED "\"$(find '" CS_SOURCE_DIR "/scenarios' -path '*/%s.json')\""
+
 #endif
