@@ -62,9 +62,6 @@ const char *cs_duration_text(cs_time duration, char *buffer, size_t size);
 /* Adds a duration for people, exact to the microsecond: "0.5 s", "1 min 52.3 s". */
 void cs_text_span(struct cs_text *out, cs_time span);
 
-/* The same as JUnit files have had it since version 1.0: "0.5s", "1m 52.3s", "2h 0m 5s". */
-void cs_text_tight_span(struct cs_text *out, cs_time span);
-
 /* Reads a duration as people write it, rounded to microseconds: "90s", "1.5h", "1h30m", "1 h 30
  * min", "5 years" (of 365 days), "0:10:00", "PT10M". Refuses those above CS_TIME_MAX. */
 CS_MUST_USE bool cs_duration_read(const char *string, cs_time *duration);
