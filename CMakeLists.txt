@@ -1,6 +1,6 @@
 cmake_minimum_required(VERSION 4.4)
 set(CMAKE_C_FLAGS_RELEASE "-O2" CACHE STRING "Flags of a release; CS_ASSERT stays on in every build")
-project(clustersim VERSION 1.4.0 LANGUAGES C)
+project(clustersim VERSION 2.0.0 LANGUAGES C)
 # A project that adds this one with FetchContent gets the program, and keeps its own settings.
 string(COMPARE EQUAL "${CMAKE_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}" CS_ALONE)
 if(NOT CMAKE_BUILD_TYPE AND CS_ALONE)

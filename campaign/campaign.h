@@ -39,6 +39,7 @@ struct cs_campaign {
     const struct cs_scenario *scenario; /* with hazards */
     struct cs_campaign_options options;
     const struct cs_measures *measures;
+    int camera; /* as in struct cs_observer; CS_NONE without a target for live video */
     const struct cs_single_costs *costs; /* of the control variates; NULL: another method */
 };
 
@@ -142,28 +143,19 @@ void cs_sizing_note(struct cs_arena *arena, struct cs_sizing *sizing, const char
 struct cs_sizing *cs_campaign_size(struct cs_arena *arena, const struct cs_campaign *campaign,
                                    const struct cs_tally *tally, bool partial);
 
-/* Adds the service's target, which may be NULL, and how many outages are too long. */
-void cs_target_find(const struct cs_service_target *target, const struct cs_tally_service *from,
+/* Adds the service's target, which may be NULL, and how often the years of the tally exceed its
+ * limits. These are undecided until cs_limit_set. */
+void cs_target_find(const struct cs_campaign *campaign, const struct cs_tally *tally,
+                    const struct cs_service_target *target, const struct cs_tally_service *from,
                     double years, struct cs_sizing_service *service);
-
-/* Takes back all that was counted for its limits. */
-void cs_target_leave_untested(struct cs_sizing_target *own);
-
-/* Adds the losses of data that are computed (data_loss.h), and says which targets nothing tests.
- * `target` may be NULL if `own` has none. */
-void cs_target_add_risks(const struct cs_campaign *campaign, const struct cs_service_target *target,
-                         struct cs_sizing_target *own);
-
-/* Gives each limit for outages its own figures. `from` must have them by type. */
-void cs_target_split(const struct cs_campaign *campaign, const struct cs_service_target *target,
-                     const struct cs_tally_service *from, struct cs_sizing_target *own);
 
 /* The scenario with the targets of another design for those services that have none. */
 const struct cs_scenario *cs_targets_take_over(struct cs_arena *arena,
                                                const struct cs_scenario *scenario,
                                                const struct cs_design *design);
 
-/* Decides which are met. The services must have their ranges (doubt_low_us …), if there are any. */
+/* Decides which availabilities are met. The services must have their ranges (doubt_low_us …), if
+ * there are any. */
 void cs_targets_judge(struct cs_sizing *sizing);
 
 #endif

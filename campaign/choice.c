@@ -244,7 +244,7 @@ static size_t find_cheapest(const struct cs_sizing_comparison *all, size_t choic
 {
     for (size_t i = 0; choice != CS_NO_DESIGN && i < all->n_designs; i++) {
         const struct cs_target_score score = cs_target_score_of(all->designs[i]);
-        const size_t met = score.of[CS_STANDING_MET] + score.by_overlaps +
+        const size_t met = score.of[CS_STANDING_MET] + score.of[CS_STANDING_UNTESTED] +
                            (as_assumed ? score.of[CS_STANDING_MET_UNCERTAIN] : 0);
         const bool gains_as_much = as_assumed && wins(all, i, 0, CS_SIZING_AVAILABILITY) &&
                                    !wins(all, choice, i, CS_SIZING_AVAILABILITY);

@@ -77,6 +77,32 @@ cs_time cs_campaign_settles(const struct cs_design *design)
     return least + (life < (double)CS_TIME_MAX / 4.0 ? 2 * (cs_time)life : CS_TIME_MAX / 2);
 }
 
+/* A target for live video holds for every camera, so the years follow the cameras of the recording
+ * server that single failures stop for longest. */
+static void choose_camera(struct cs_campaign *campaign, const struct cs_world *w)
+{
+    const struct cs_measures *m = campaign->measures;
+    const bool has_target = m->first_video < m->end_video;
+    campaign->camera = has_target ? w->clients[w->recordings_from].component : CS_NONE;
+    if (!has_target ||
+        m->pools.list[m->pools.list[m->pools.class_of[w->recordings_from]].whole].n_classes == 0) {
+        return;
+    }
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    const struct cs_single_costs *costs = cs_single_costs_find(arena, campaign);
+    double *shares = CS_NEW_ARRAY(arena, double, (size_t)m->n_services);
+    for (const struct cs_single_cost *it = costs->list; it < costs->list + costs->count; it++) {
+        const cs_time every = cs_dist_mean(&w->design->hazards[it->hazard].every.dist);
+        shares[it->service] += it->downtime / ((double)every + 1.0);
+    }
+    int worst = w->recordings_from;
+    for (int s = worst; s < w->recordings_to && costs->covers[worst]; s++) {
+        worst = !costs->covers[s] || shares[s] > shares[worst] ? s : worst;
+    }
+    campaign->camera = w->clients[worst].component;
+    cs_arena_free(arena);
+}
+
 struct cs_campaign *cs_campaign_new(struct cs_arena *arena, const struct cs_scenario *scenario,
                                     const struct cs_campaign_options *options)
 {
@@ -88,7 +114,9 @@ struct cs_campaign *cs_campaign_new(struct cs_arena *arena, const struct cs_scen
     quiet->design = without_dates(arena, scenario->design);
     campaign->scenario = cs_scenario_with_hazards(arena, quiet);
     campaign->options = *options;
-    campaign->measures = cs_measures_new(arena, cs_world_new(arena, campaign->scenario));
+    const struct cs_world *w = cs_world_new(arena, campaign->scenario);
+    campaign->measures = cs_measures_new(arena, w);
+    choose_camera(campaign, w);
     if (options->method == CS_METHOD_CONTROLLED) {
         campaign->costs = cs_single_costs_find(arena, campaign);
     }
@@ -124,6 +152,7 @@ struct cs_engine *cs_engine_with_blockers(struct cs_arena *arena,
     /* The names of one world are not those of another, and the observer compares pointers. */
     const struct cs_measures *measures = cs_measures_unpooled(arena, engine->w);
     engine->observer = cs_observer_new(arena, engine->w, measures);
+    engine->observer->camera = campaign->camera;
     engine->sample = cs_sample_new(arena, measures->n_services, measures->n_causes);
     engine->w->kernel.sink = cs_observer_see;
     engine->w->kernel.sink_argument = engine->observer;

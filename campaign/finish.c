@@ -544,14 +544,8 @@ static void add_service(const struct finish *f, int place)
         service->cameras = it == NULL ? 0 : it->recorder.cameras;
         service->area = it == NULL ? NULL : it->recorder.area;
     }
-    cs_target_find(service->n_classes > 0 ? NULL : m->targets[s], from, f->sizing->years, service);
-    cs_target_add_risks(f->campaign, m->targets[s], &service->target);
-    if (service->target.limits_outages && m->has_typed_limits && f->tally->knows_types) {
-        cs_target_split(f->campaign, m->targets[s], from, &service->target);
-    }
-    if (f->tally->has_other_limits) {
-        cs_target_leave_untested(&service->target);
-    }
+    cs_target_find(f->campaign, f->tally, service->n_classes > 0 ? NULL : m->targets[s], from,
+                   f->sizing->years, service);
 }
 
 static void add_subjects(const struct finish *f)

@@ -43,6 +43,17 @@ static void describe_clients(const struct cs_world *w, struct cs_measures *m)
     }
 }
 
+/* Clients are sorted by type. With one recording server, its cameras are all the video. */
+static void find_video(const struct cs_world *w, struct cs_measures *m)
+{
+    for (int i = 0; w->recordings_to - w->recordings_from > 1 && i < w->n_clients; i++) {
+        if (w->clients[i].type == CS_CLIENT_VIDEO && m->targets[i] != NULL) {
+            m->first_video = m->end_video == 0 ? i : m->first_video;
+            m->end_video = i + 1;
+        }
+    }
+}
+
 struct cs_measures *cs_measures_unpooled(struct cs_arena *arena, const struct cs_world *w)
 {
     struct cs_measures *m = CS_NEW(arena, struct cs_measures);
@@ -72,6 +83,7 @@ struct cs_measures *cs_measures_unpooled(struct cs_arena *arena, const struct cs
         m->subjects[n++] = w->names.node[i];
     }
     cs_targets_measure(arena, w->scenario->design, m);
+    find_video(w, m);
     return m;
 }
 
@@ -149,12 +161,14 @@ int cs_measures_find(const struct cs_measures *m, const char *name)
     return is_cluster ? m->n_clients + m->n_roles - 1 : CS_NONE;
 }
 
-struct cs_observer *cs_observer_new(struct cs_arena *arena, const struct cs_world *w,
+struct cs_observer *cs_observer_new(struct cs_arena *arena, struct cs_world *w,
                                     const struct cs_measures *measures)
 {
     struct cs_observer *o = CS_NEW(arena, struct cs_observer);
     o->w = w;
     o->measures = measures;
+    o->camera = CS_NONE;
+    w->watches_cameras = measures->first_video < measures->end_video;
     o->auxiliary = cs_auxiliary_resources(arena, w->design);
     o->services = CS_NEW_ARRAY(arena, struct cs_outage_run, (size_t)measures->n_services + 1);
     o->charges = w->tracer == NULL
@@ -260,13 +274,20 @@ static bool is_database_out(const struct cs_observer *o, int database)
                             : lacks_resource(o, role));
 }
 
+static bool is_of_cameras(const struct cs_measures *m, int client)
+{
+    return client >= m->first_video && client < m->end_video && m->targets[client] != NULL;
+}
+
 /* At the start of a run, and apart from the databases. */
 static bool is_out(const struct cs_observer *o, int service)
 {
     const struct cs_measures *m = o->measures;
     if (service < m->n_clients) {
         const char *where = NULL;
-        return service < o->w->n_clients && cs_client_missing(o->w, service, &where) != NULL;
+        return service < o->w->n_clients &&
+               (cs_client_missing(o->w, service, &where) != NULL ||
+                (is_of_cameras(m, service) && cs_cameras_lack_video(o->w, service, o->camera)));
     }
     service -= m->n_clients;
     if (service == m->n_roles - 1) {
@@ -617,6 +638,32 @@ static void see_rate(struct cs_observer *o, const struct cs_record *r)
     }
 }
 
+/* The record is about a client of live video, or about a recording. */
+static void see_cameras(struct cs_observer *o, const struct cs_record *r)
+{
+    for (int client = o->measures->first_video; client < o->measures->end_video; client++) {
+        if (is_of_cameras(o->measures, client)) {
+            change(o, client, cs_cameras_lack_video(o->w, client, o->camera), r);
+        }
+    }
+}
+
+static void see_work(struct cs_observer *o, const struct cs_record *r)
+{
+    const int client = find(o, r->subject, 0, o->measures->n_clients);
+    const bool works = strcmp(r->to, "working") == 0;
+    if (client == CS_NONE) {
+        see_resource(o, r, works);
+    } else if (is_of_cameras(o->measures, client)) {
+        see_cameras(o, r);
+    } else {
+        change(o, client, !works, r);
+        if (client >= o->w->recordings_from && client < o->w->recordings_to) {
+            see_cameras(o, r);
+        }
+    }
+}
+
 void cs_observer_see(void *observer, const struct cs_record *r)
 {
     struct cs_observer *o = observer;
@@ -627,13 +674,10 @@ void cs_observer_see(void *observer, const struct cs_record *r)
     if (r->kind == CS_KIND_STATE) {
         see_state(o, r);
     } else if (r->kind == CS_KIND_WORK) {
-        int client = find(o, r->subject, 0, o->measures->n_clients);
-        bool works = strcmp(r->to, "working") == 0;
-        if (client != CS_NONE) {
-            change(o, client, !works, r);
-        } else {
-            see_resource(o, r, works);
-        }
+        see_work(o, r);
+    } else if (r->kind == CS_KIND_NOTE && o->w->watches_cameras && r->subject != NULL &&
+               find(o, r->subject, 0, o->measures->end_video) != CS_NONE) {
+        see_cameras(o, r);
     } else if (r->kind == CS_KIND_OWNER || r->kind == CS_KIND_COUNT || r->kind == CS_KIND_LOSS) {
         see_rate(o, r);
     } else if (r->kind == CS_KIND_BLOCKER) {

@@ -14,7 +14,8 @@
 
 /* What is measured of a design: what people depend on, its roles with the cluster itself as the
  * last, its nodes, in this order. A role without resources serves nobody: it is none of them.
- * The role of SQL Server is also unavailable while one of its databases is. */
+ * The role of SQL Server is also unavailable while one of its databases is. Live video that has a
+ * target is also unavailable while some cameras are: see `camera` of the observer. */
 struct cs_measures {
     const char **subjects;
     int n_clients;      /* of XProtect, then the databases that have a target */
@@ -30,7 +31,8 @@ struct cs_measures {
     int n_causes;  /* the design's hazards, then CS_CAUSE_OTHERS more */
     const struct cs_service_target **targets; /* by service; NULL: it has none */
     enum cs_failure_type *types;              /* by cause */
-    bool has_typed_limits;                    /* a target has one for a type of failure */
+    int first_video, end_video; /* the clients of live video, if there is such a target */
+    bool has_typed_limits;      /* a target has one for a type of failure */
     struct cs_pools pools; /* a "place" is a service, or n_services plus the number of a pool */
 };
 
@@ -80,6 +82,9 @@ struct cs_observer {
         cs_time since;
     } * services;
     struct cs_charges *charges; /* by service; NULL: the world emits no blockers */
+    /* The recording server whose cameras stand for live video. CS_NONE, at first: any that is
+     * missing counts, which tells the worst camera's outage, but not its downtime a year. */
+    int camera;
     int nodes_up;
     cs_time alone_since; /* fewer than two nodes are Up; CS_NEVER: there are two */
     uint16_t *causes;    /* by record: which failure led to it */
@@ -95,7 +100,7 @@ struct cs_observer {
 };
 
 /* An observer of the world's runs; call cs_observer_free for what grows. */
-struct cs_observer *cs_observer_new(struct cs_arena *arena, const struct cs_world *w,
+struct cs_observer *cs_observer_new(struct cs_arena *arena, struct cs_world *w,
                                     const struct cs_measures *measures);
 void cs_observer_free(struct cs_observer *observer);
 

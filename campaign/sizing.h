@@ -45,44 +45,81 @@ enum cs_sizing_kind {
     CS_SIZING_KINDS
 };
 
-/* Whether a service is as available as its owner asks for. */
+/* The verdict on a target. */
 enum cs_target_result {
-    CS_TARGET_NONE, /* no target for the availability */
+    CS_TARGET_NONE, /* there is no such target, or nothing tests it */
     CS_TARGET_MET,
     CS_TARGET_MISSED,
-    CS_TARGET_UNDECIDED, /* the confidence interval contains the target */
-    CS_TARGET_UNCERTAIN, /* the opposite is true with other failure rates, as wrong as they may be
-                          */
+    CS_TARGET_UNDECIDED,
     CS_TARGET_RESULTS
 };
 
-/* "met", "missed" …; NULL for none. */
+/* "met", "missed", "undecided"; NULL for none. */
 extern const char *const cs_target_words[CS_TARGET_RESULTS];
+
+static inline const char *cs_target_word(enum cs_target_result result)
+{
+    return result == CS_TARGET_NONE ? "not tested" : cs_target_words[result];
+}
+
+/* Missed is worst, then undecided, then met. */
+static inline enum cs_target_result cs_worse_result(enum cs_target_result a,
+                                                    enum cs_target_result b)
+{
+    return a == CS_TARGET_MISSED || (a > b && b != CS_TARGET_MISSED) ? a : b;
+}
+
+/* An availability is met only if most plausible cases meet it, too. */
+static inline enum cs_target_result cs_likely_result(enum cs_target_result with_own_rates,
+                                                     bool is_unlikely)
+{
+    return with_own_rates == CS_TARGET_MET && is_unlikely ? CS_TARGET_UNDECIDED : with_own_rates;
+}
+
+/* A limit for outages or for data loss. */
+struct cs_sizing_limit {
+    bool is_given;
+    /* After single failures (study/evaluation/limits.h); CS_TARGET_NONE: none tests it. */
+    enum cs_target_result result;
+    bool is_judged;    /* else it is undecided, because the user has interrupted that */
+    const char *worst; /* the title of the worst single failure; NULL */
+    double exceeded;   /* so often in a year, for whatever reason */
+    bool is_computed; /* that is from the rates of the single failures, and was not counted */
+};
+
+enum { CS_LIMIT_OF_DATA = CS_AFTER_TYPES, CS_LIMITS };
 
 /* The targets of a service. */
 struct cs_sizing_target {
     double availability; /* share of the time; 0: none */
-    enum cs_target_result result;
+    enum cs_target_result result; /* on the availability */
+    bool is_unlikely;   /* it is undecided, because most plausible cases miss it */
+    bool is_uncertain;  /* the plausible range of the downtime has both sides of the target */
+    bool is_quiet;      /* no failure has a rate, and nothing is done */
     double years;       /* undecided: so many more would decide, about; 0: nobody can tell */
     double chance;      /* the share of the plausible cases in which the availability is met */
     cs_time longest_us; /* longest acceptable outage; 0: none */
     cs_time after_us[CS_AFTER_TYPES]; /* the same after such a failure; 0: as after all others */
-    bool limits_outages;              /* one of these at least */
-    double longer; /* the share of all outages that last longer than acceptable */
-    /* Each limit is a target of its own; if not, they are one. Bits and places are the types that
-     * limits were given for, with CS_AFTER_OTHER for `longest_us`. */
-    bool is_split;
-    unsigned limits, untested; /* those that there are; those that no failure with a rate meets */
-    double longer_after[CS_AFTER_TYPES]; /* the parts of `longer` */
-    /* Exceeded limits that single failures clearly meet; bit CS_AFTER_TYPES is for data loss. */
-    unsigned met_alone;
+    double longer;       /* so often in a year an outage exceeds any of these */
     cs_time data_us;     /* most data that may be lost at once; 0: none */
     unsigned loss_after; /* 1 << t for each type of failure to which that applies; 0: all */
-    double losses;       /* so often in a year more is lost */
-    bool is_quiet;       /* no failure has a rate, and nothing is done: nothing tests any target */
-    bool is_loss_untested;    /* no failure with a rate loses any data */
-    bool are_backups_unknown; /* one destroys a database that may have none */
+    /* By the type that they were given for, with CS_AFTER_OTHER for `longest_us`. */
+    struct cs_sizing_limit limits[CS_LIMITS];
 };
+
+static inline bool cs_limits_outages(const struct cs_sizing_target *target)
+{
+    bool does = false;
+    for (int type = 0; type < CS_AFTER_TYPES; type++) {
+        does = does || target->limits[type].is_given;
+    }
+    return does;
+}
+
+static inline bool cs_has_limits(const struct cs_sizing_target *target)
+{
+    return cs_limits_outages(target) || target->limits[CS_LIMIT_OF_DATA].is_given;
+}
 
 enum { CS_SIZING_QUANTILES = 3 }; /* median, 95 %, 99 % */
 extern const uint32_t cs_sizing_ppm[CS_SIZING_QUANTILES];
@@ -255,6 +292,7 @@ struct cs_sizing {
     bool is_uneven;      /* how failures come and last varies otherwise than exponential times do */
     const char *version; /* of another clustersim that has simulated it; NULL: this one has */
     bool partial;        /* interrupted, or a part of several: not all that was asked for */
+    bool lacks_verdicts; /* the user interrupted it while its limits were judged */
     size_t headline;     /* the service that stands first in the answer */
     struct cs_sizing_service *services; /* clients or databases, then roles, then nodes */
     size_t n_services;

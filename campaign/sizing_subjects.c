@@ -9,17 +9,21 @@ static bool has_same_limits(const struct cs_sizing_target *a, const struct cs_si
            a->data_us == b->data_us && memcmp(a->after_us, b->after_us, sizeof a->after_us) == 0;
 }
 
-enum { BY_DOWNTIME, BY_OUTAGES, BY_LOSSES, BY_TYPE /* and the type */ };
+enum { BY_DOWNTIME, BY_OUTAGES, BY_LIMIT /* and its place */ };
 
-/* How often in a year a limit is exceeded; 0 for the downtime. */
+/* Higher is worse: a miss before all else, then how often in a year a limit is exceeded. 0 for the
+ * downtime. */
 static double excess_of(const struct cs_sizing_service *service, int by)
 {
-    if (by >= BY_TYPE) {
-        return service->target.longer_after[by - BY_TYPE] * service->outages.value;
+    const double miss = 1e9;
+    double excess = 0.0;
+    for (int i = 0; i < CS_LIMITS; i++) {
+        const struct cs_sizing_limit *it = &service->target.limits[i];
+        if (by == BY_LIMIT + i || (by == BY_OUTAGES && i != CS_LIMIT_OF_DATA)) {
+            excess += it->exceeded + (it->result == CS_TARGET_MISSED ? miss : 0.0);
+        }
     }
-    return by == BY_OUTAGES  ? service->target.longer * service->outages.value
-           : by == BY_LOSSES ? service->target.losses
-                             : 0.0;
+    return excess;
 }
 
 /* Of the classes that have the targets of `own`, or with NULL of all, the one that exceeds a limit
@@ -57,8 +61,8 @@ static const struct cs_sizing_service *find_subject(const struct cs_sizing *sizi
     const struct cs_sizing_target *target = own == NULL ? &whole[1].target : &own->target;
     return find_worst(whole, own,
                       by_downtime || target->availability > 0.0 ? BY_DOWNTIME
-                      : target->limits_outages                  ? BY_OUTAGES
-                                                                : BY_LOSSES);
+                      : cs_limits_outages(target)               ? BY_OUTAGES
+                                                                : BY_LIMIT + CS_LIMIT_OF_DATA);
 }
 
 const struct cs_sizing_service *cs_sizing_subject(const struct cs_sizing *sizing, const char *id)
@@ -128,14 +132,11 @@ static struct cs_sizing_service show(struct cs_arena *arena,
         target->availability = 0.0;
         target->result = CS_TARGET_NONE;
     }
-    for (int type = 0; type < CS_AFTER_TYPES; type++) {
-        target->limits &= find_worst(service->whole, service, BY_TYPE + type) == service
-                              ? ~0U
-                              : ~(1U << type);
+    for (int i = 0; i < CS_LIMITS; i++) {
+        if (find_worst(service->whole, service, BY_LIMIT + i) != service) {
+            target->limits[i] = (struct cs_sizing_limit){};
+        }
     }
-    target->limits_outages &= find_worst(service->whole, service, BY_OUTAGES) == service;
-    target->data_us = find_worst(service->whole, service, BY_LOSSES) == service ? target->data_us
-                                                                                : 0;
     return shown;
 }
 

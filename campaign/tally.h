@@ -97,7 +97,7 @@ struct cs_tally {
     bool knows_pools; /* `pooled` has all replications: none was read from a text without them */
     bool has_types;   /* a target has a limit for a type of failure */
     bool knows_types; /* as `knows_pools`, of `too_long_after` */
-    bool has_other_limits;    /* it may have counted for other limits, so it tests none */
+    bool has_other_limits; /* it may have counted for other limits, so it tells nothing of them */
     const bool *newer_causes; /* by cause: a text that is read may lack all of these; NULL */
     struct cs_stats rates[CS_COUNTED];
     struct cs_worst worst[CS_WORST]; /* the longest first */

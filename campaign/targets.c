@@ -38,7 +38,27 @@ void cs_targets_measure(struct cs_arena *arena, const struct cs_design *design,
     }
 }
 
-void cs_target_find(const struct cs_service_target *target, const struct cs_tally_service *from,
+static bool is_quiet(const struct cs_scenario *scenario)
+{
+    bool is = true;
+    for (int i = 0; i < scenario->n_actions; i++) {
+        is = is && scenario->actions[i].of_hazard;
+    }
+    for (int h = 0; h < scenario->design->n_hazards; h++) {
+        is = is && scenario->design->hazards[h].never;
+    }
+    return is;
+}
+
+static struct cs_sizing_limit unjudged(cs_time limit, double exceeded)
+{
+    return limit == 0 ? (struct cs_sizing_limit){}
+                      : (struct cs_sizing_limit){
+                            .is_given = true, .result = CS_TARGET_UNDECIDED, .exceeded = exceeded};
+}
+
+void cs_target_find(const struct cs_campaign *campaign, const struct cs_tally *tally,
+                    const struct cs_service_target *target, const struct cs_tally_service *from,
                     double years, struct cs_sizing_service *service)
 {
     const double ppm = 1e6;
@@ -47,75 +67,31 @@ void cs_target_find(const struct cs_service_target *target, const struct cs_tall
     }
     struct cs_sizing_target *own = &service->target;
     own->availability = (double)target->availability / ppm;
-    if (from->too_long < 0) {
-        return; /* nobody counted what misses the others */
-    }
+    own->is_quiet = is_quiet(campaign->scenario);
     own->longest_us = target->longest_outage;
-    own->limits_outages = target->longest_outage > 0;
-    for (int type = 0; type < CS_AFTER_TYPES; type++) {
-        own->after_us[type] = target->after[type];
-        own->limits_outages = own->limits_outages || target->after[type] > 0;
-    }
-    own->longer = from->all.outages == 0
-                      ? 0.0
-                      : cs_weight_value(from->too_long) / cs_weight_value(from->all.outages);
     own->data_us = target->data_loss;
     own->loss_after = target->loss_after;
-    own->losses = years > 0.0 ? cs_weight_value(from->losses) / years : 0.0;
-}
-
-void cs_target_add_risks(const struct cs_campaign *campaign, const struct cs_service_target *target,
-                         struct cs_sizing_target *own)
-{
-    const struct cs_scenario *scenario = campaign->scenario;
-    const struct cs_design *design = scenario->design;
-    bool is_quiet = true; /* nothing ever happens */
-    for (int i = 0; i < scenario->n_actions; i++) {
-        is_quiet = is_quiet && scenario->actions[i].of_hazard;
-    }
-    for (int h = 0; h < design->n_hazards; h++) {
-        is_quiet = is_quiet && design->hazards[h].never;
-    }
-    own->is_quiet = is_quiet;
-    if (own->data_us > 0) {
-        const struct cs_loss_rate rate = cs_loss_rate_of(design, target);
-        /* A restore that is too rare to have been simulated still misses the target. */
-        own->losses = rate.destroyed + (own->losses > 0.0 ? own->losses : rate.restored);
-        own->are_backups_unknown = rate.is_unknown;
-        own->is_loss_untested = !rate.is_tested && (target->unstored == NULL || is_quiet);
-    }
-}
-
-void cs_target_split(const struct cs_campaign *campaign, const struct cs_service_target *target,
-                     const struct cs_tally_service *from, struct cs_sizing_target *own)
-{
-    const struct cs_design *design = campaign->scenario->design;
+    const bool is_counted = from->too_long >= 0 && !tally->has_other_limits && years > 0.0;
+    const double each = is_counted && from->all.outages != 0
+                            ? service->outages.value / cs_weight_value(from->all.outages)
+                            : 0.0;
+    own->longer = is_counted ? each * cs_weight_value(from->too_long) : 0.0;
     for (int type = 0; type < CS_AFTER_TYPES; type++) {
-        cs_time limit = type == CS_AFTER_OTHER ? target->longest_outage : target->after[type];
-        own->limits |= limit > 0 ? 1U << type : 0;
-        own->longer_after[type] = from->too_long_after[type] == 0
-                                      ? 0.0
-                                      : cs_weight_value(from->too_long_after[type]) /
-                                            cs_weight_value(from->all.outages);
+        const double exceeded = !campaign->measures->has_typed_limits ? own->longer
+                                : tally->knows_types
+                                    ? each * cs_weight_value(from->too_long_after[type])
+                                    : 0.0;
+        own->after_us[type] = target->after[type];
+        own->limits[type] = unjudged(
+            type == CS_AFTER_OTHER ? target->longest_outage : target->after[type], exceeded);
     }
-    own->is_split = true;
-    own->untested = own->limits;
-    for (int h = 0; h < design->n_hazards; h++) {
-        const bool is_vacuous = campaign->measures->types[h] == CS_AFTER_NETWORK &&
-                                from->too_long_after[CS_AFTER_NETWORK] == 0 &&
-                                cs_lacks_camera_network(design, target->subject);
-        if (!design->hazards[h].never && !is_vacuous) {
-            own->untested &= ~(1U << cs_outage_limit_type(target, campaign->measures->types[h]));
-        }
+    if (own->data_us > 0) {
+        const struct cs_loss_rate rate = cs_loss_rate_of(campaign->scenario->design, target);
+        const double losses = is_counted ? cs_weight_value(from->losses) / years : 0.0;
+        /* A restore can be too rare to have been simulated. */
+        own->limits[CS_LIMIT_OF_DATA] = unjudged(
+            own->data_us, rate.destroyed + (losses > 0.0 ? losses : rate.restored));
     }
-}
-
-void cs_target_leave_untested(struct cs_sizing_target *own)
-{
-    own->longer = own->losses = 0.0;
-    memset(own->longer_after, 0, sizeof own->longer_after);
-    own->untested = own->is_split ? own->limits : (unsigned)own->limits_outages << CS_AFTER_OTHER;
-    own->is_loss_untested = own->data_us > 0;
 }
 
 const struct cs_scenario *cs_targets_take_over(struct cs_arena *arena,

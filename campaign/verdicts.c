@@ -1,15 +1,14 @@
 /* Judges the targets of a campaign. */
 #include "campaign/verdicts.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "campaign/campaign.h"
 #include "campaign/cases.h"
 
-const char *const cs_target_words[CS_TARGET_RESULTS] = {[CS_TARGET_MET] = "met",
-                                                        [CS_TARGET_MISSED] = "missed",
-                                                        [CS_TARGET_UNDECIDED] = "undecided",
-                                                        [CS_TARGET_UNCERTAIN] = "uncertain"};
+const char *const cs_target_words[CS_TARGET_RESULTS] = {
+    [CS_TARGET_MET] = "met", [CS_TARGET_MISSED] = "missed", [CS_TARGET_UNDECIDED] = "undecided"};
 
 enum cs_target_result cs_result_of_downtime(struct cs_estimate downtime, double allowed)
 {
@@ -53,13 +52,13 @@ void cs_targets_judge(struct cs_sizing *sizing)
             met += cs_downtime_in(&sizing->services[i], k) <= allowed;
         }
         target->chance = (double)met / CS_CASES;
-        if (target->result != CS_TARGET_UNDECIDED && range->doubt_high_us > allowed &&
-            range->doubt_low_us <= allowed) {
-            target->result = CS_TARGET_UNCERTAIN;
-        }
+        target->is_uncertain = target->result != CS_TARGET_UNDECIDED &&
+                               range->doubt_high_us > allowed && range->doubt_low_us <= allowed;
+        target->is_unlikely = target->result == CS_TARGET_MET && target->chance < CS_LIKELY;
         target->years = target->result == CS_TARGET_UNDECIDED
                             ? years_missing(sizing, found, target->availability)
                             : 0.0;
+        target->result = cs_likely_result(target->result, target->is_unlikely);
     }
 }
 
@@ -78,30 +77,54 @@ cs_time cs_limit_of(const struct cs_sizing_service *service, enum cs_sizing_targ
                                        : target->longest_us;
 }
 
-double cs_longer_share(const struct cs_sizing_service *service)
+static_assert(CS_SIZING_DATA_LOSS - CS_SIZING_OUTAGES == CS_LIMIT_OF_DATA);
+
+const struct cs_sizing_limit *cs_limit_in(const struct cs_sizing_service *service,
+                                          enum cs_sizing_target_kind kind)
 {
-    const struct cs_sizing_target *target = &service->target;
-    return target->is_split ? target->longer_after[CS_AFTER_OTHER] : target->longer;
+    CS_ASSERT(kind >= CS_SIZING_OUTAGES);
+    return &service->target.limits[kind - CS_SIZING_OUTAGES];
+}
+
+bool cs_has_target_of(const struct cs_sizing_service *service, enum cs_sizing_target_kind kind)
+{
+    return kind == CS_SIZING_AVAILABILITY ? service->target.result != CS_TARGET_NONE
+                                          : cs_limit_in(service, kind)->is_given;
 }
 
 double cs_exceeded(const struct cs_sizing_service *service, enum cs_sizing_target_kind kind)
 {
-    const struct cs_sizing_target *target = &service->target;
-    return kind == CS_SIZING_DATA_LOSS
-               ? target->losses
-               : service->outages.value * (kind > CS_SIZING_OUTAGES
-                                               ? target->longer_after[cs_type_of_kind(kind)]
-                                               : cs_longer_share(service));
+    return cs_limit_in(service, kind == CS_SIZING_AVAILABILITY ? CS_SIZING_OUTAGES : kind)
+        ->exceeded;
 }
 
-bool cs_is_untested(const struct cs_sizing_service *service, enum cs_sizing_target_kind kind)
+double cs_longer_share(const struct cs_sizing_service *service)
 {
-    const struct cs_sizing_target *target = &service->target;
-    if (kind == CS_SIZING_DATA_LOSS) {
-        return (target->is_loss_untested || target->are_backups_unknown) && !(target->losses > 0);
+    const double outages = service->outages.value;
+    return outages > 0.0 ? fmin(cs_exceeded(service, CS_SIZING_OUTAGES) / outages, 1.0) : 0.0;
+}
+
+void cs_limit_set(const struct cs_sizing *sizing, struct cs_sizing_service *service,
+                  enum cs_sizing_target_kind kind, struct cs_sizing_limit single)
+{
+    constexpr double few_times = 50.0; /* fewer don't tell their frequency within a quarter */
+    constexpr double rare_per_year = 0.02;
+    struct cs_sizing_limit *own = &service->target.limits[kind - CS_SIZING_OUTAGES];
+    if (!own->is_given) {
+        return;
     }
-    return (target->is_quiet && service->seen == 0) ||
-           (kind >= CS_SIZING_OUTAGES && (target->untested >> cs_type_of_kind(kind) & 1) != 0);
+    own->result = single.result;
+    own->worst = single.worst;
+    own->is_judged = true;
+    /* Beyond three standard deviations, something other than single failures has exceeded it. */
+    const double more = single.exceeded - own->exceeded;
+    if (kind != CS_SIZING_DATA_LOSS &&
+        (own->exceeded == 0.0 || (own->exceeded < fmax(rare_per_year, few_times / sizing->years) &&
+                                  more * more <= 9.0 * single.exceeded / sizing->years))) {
+        own->exceeded = single.exceeded;
+        own->is_computed = true;
+        service->target.longer += more;
+    }
 }
 
 static double excess_of(const struct cs_sizing_service *service, enum cs_sizing_target_kind kind)
@@ -130,32 +153,8 @@ const struct cs_sizing_service *cs_judged(const struct cs_sizing_service *servic
 enum cs_target_result cs_result_of_target(const struct cs_sizing_service *service,
                                           enum cs_sizing_target_kind kind)
 {
-    const struct cs_sizing_target *target = &service->target;
-    if (kind == CS_SIZING_AVAILABILITY) {
-        return target->result;
-    }
-    enum cs_failure_type type = cs_type_of_kind(kind);
-    bool has = kind == CS_SIZING_DATA_LOSS ? target->data_us > 0
-               : target->is_split          ? (target->limits >> type & 1) != 0
-                                           : kind == CS_SIZING_OUTAGES && target->limits_outages;
-    double exceeded = kind == CS_SIZING_DATA_LOSS ? target->losses
-                      : target->is_split          ? target->longer_after[type]
-                                                  : target->longer;
-    return !has                                                           ? CS_TARGET_NONE
-           : exceeded > 0                                                 ? CS_TARGET_MISSED
-           : service->downtime_us.known && !cs_is_untested(service, kind) ? CS_TARGET_MET
-                                                                          : CS_TARGET_UNDECIDED;
-}
-
-enum cs_target_result cs_result_of_outages(const struct cs_sizing_service *service)
-{
-    const struct cs_sizing_target *target = &service->target;
-    return !target->limits_outages ? CS_TARGET_NONE
-           : target->longer > 0    ? CS_TARGET_MISSED
-           : service->downtime_us.known && target->untested == 0 &&
-                   !cs_is_untested(service, CS_SIZING_OUTAGES)
-               ? CS_TARGET_MET
-               : CS_TARGET_UNDECIDED;
+    return kind == CS_SIZING_AVAILABILITY ? service->target.result
+                                          : cs_limit_in(service, kind)->result;
 }
 
 double cs_allowed_downtime(const struct cs_sizing_service *service)
@@ -167,29 +166,31 @@ enum cs_sizing_standing cs_target_standing(const struct cs_sizing_service *servi
                                            enum cs_sizing_target_kind kind)
 {
     service = cs_judged(service, kind);
-    switch (service == NULL ? CS_TARGET_NONE : cs_result_of_target(service, kind)) {
+    if (service == NULL || !cs_has_target_of(service, kind)) {
+        return CS_STANDING_NONE;
+    }
+    const bool is_yearly = kind == CS_SIZING_AVAILABILITY;
+    switch (cs_result_of_target(service, kind)) {
     case CS_TARGET_MET:
-        return CS_STANDING_MET;
+        return is_yearly && service->target.is_uncertain ? CS_STANDING_MET_UNCERTAIN
+                                                         : CS_STANDING_MET;
     case CS_TARGET_MISSED:
         return CS_STANDING_MISSED;
     case CS_TARGET_UNDECIDED:
-        return CS_STANDING_UNDECIDED;
-    case CS_TARGET_UNCERTAIN:
-        return service->downtime_us.value > cs_allowed_downtime(service) ? CS_STANDING_MISSED
-               : service->target.chance < CS_LIKELY                      ? CS_STANDING_MET_UNLIKELY
-                                                    : CS_STANDING_MET_UNCERTAIN;
+        return is_yearly && service->target.is_unlikely ? CS_STANDING_UNLIKELY
+                                                        : CS_STANDING_UNDECIDED;
     case CS_TARGET_NONE:
     case CS_TARGET_RESULTS:
         break;
     }
-    return CS_STANDING_NONE;
+    return CS_STANDING_UNTESTED;
 }
 
-bool cs_is_missed_by_overlaps(const struct cs_sizing_service *service,
-                              enum cs_sizing_target_kind kind)
+bool cs_is_met_but_exceeded(const struct cs_sizing_service *service,
+                            enum cs_sizing_target_kind kind)
 {
-    return kind >= CS_SIZING_OUTAGES && cs_target_standing(service, kind) == CS_STANDING_MISSED &&
-           (cs_judged(service, kind)->target.met_alone >> (kind - CS_SIZING_OUTAGES) & 1) != 0;
+    return kind >= CS_SIZING_OUTAGES && cs_target_standing(service, kind) == CS_STANDING_MET &&
+           cs_exceeded(cs_judged(service, kind), kind) > 0.0;
 }
 
 bool cs_wins_any_target(const struct cs_sizing_service *own, const struct cs_sizing_service *rival,
@@ -206,9 +207,8 @@ bool cs_wins_target(const struct cs_sizing_service *own, const struct cs_sizing_
                     enum cs_sizing_target_kind kind)
 {
     const enum cs_sizing_standing lost = cs_target_standing(rival, kind);
-    return (lost == CS_STANDING_MISSED || lost == CS_STANDING_MET_UNLIKELY) &&
-           !cs_is_missed_by_overlaps(rival, kind) &&
-           (cs_is_met(cs_target_standing(own, kind)) || cs_is_missed_by_overlaps(own, kind));
+    return (lost == CS_STANDING_MISSED || lost == CS_STANDING_UNLIKELY) &&
+           cs_is_met(cs_target_standing(own, kind));
 }
 
 enum cs_sizing_standing cs_worst_standing(const struct cs_sizing_service *service)
@@ -230,12 +230,11 @@ struct cs_target_score cs_target_score_of(const struct cs_sizing *sizing)
             const enum cs_sizing_standing standing = cs_target_standing(&sizing->services[i], kind);
             score.total += standing != CS_STANDING_NONE;
             score.of[standing]++;
-            score.by_overlaps += cs_is_missed_by_overlaps(&sizing->services[i], kind);
         }
     }
     if (score.total > 0) {
         score.total += sizing->n_untested;
-        score.of[CS_STANDING_UNDECIDED] += sizing->n_untested;
+        score.of[CS_STANDING_UNTESTED] += sizing->n_untested;
     }
     return score;
 }
@@ -249,9 +248,7 @@ static bool is_same_target(const struct cs_sizing_service *one,
         return a->availability == b->availability;
     }
     return cs_limit_of(one, kind) == cs_limit_of(other, kind) &&
-           (kind == CS_SIZING_DATA_LOSS
-                ? a->loss_after == b->loss_after
-                : a->is_split || memcmp(a->after_us, b->after_us, sizeof a->after_us) == 0);
+           (kind != CS_SIZING_DATA_LOSS || a->loss_after == b->loss_after);
 }
 
 static bool has_targets_of(const struct cs_sizing *one, const struct cs_sizing *other)

@@ -1,5 +1,6 @@
-/* campaign/verdicts.h: the verdict on each target of a campaign. Summaries, JSON, advice and
- * --require-targets all take it from here. */
+/* campaign/verdicts.h: the verdict on each target of a campaign. Summaries, JSON, advice and the
+ * exit status all take it from here. A campaign judges availabilities; its verdicts on limits are
+ * those after single failures. */
 #ifndef CS_CAMPAIGN_VERDICTS_H
 #define CS_CAMPAIGN_VERDICTS_H
 
@@ -25,29 +26,34 @@ double cs_exceeded(const struct cs_sizing_service *service, enum cs_sizing_targe
 /* The share of all outages that exceed the limit of CS_SIZING_OUTAGES. */
 double cs_longer_share(const struct cs_sizing_service *service);
 
-/* Whether the campaign has no failure that could miss the target, or doesn't know the backups that
- * decide it. It is undecided then. */
-bool cs_is_untested(const struct cs_sizing_service *service, enum cs_sizing_target_kind kind);
+/* Whether the service has a target of this kind. */
+bool cs_has_target_of(const struct cs_sizing_service *service, enum cs_sizing_target_kind kind);
 
-/* The worst result of all its limits for outages. */
-enum cs_target_result cs_result_of_outages(const struct cs_sizing_service *service);
+/* Its limit of a kind other than the availability. */
+const struct cs_sizing_limit *cs_limit_in(const struct cs_sizing_service *service,
+                                          enum cs_sizing_target_kind kind);
+
+/* Enters the verdict on a limit, if the service has it. Where the years have exceeded it only a few
+ * times, the frequency of `single` is the better figure, and replaces theirs. */
+void cs_limit_set(const struct cs_sizing *sizing, struct cs_sizing_service *service,
+                  enum cs_sizing_target_kind kind, struct cs_sizing_limit single);
 
 /* Whose figures decide about the target: of the mean of servers that differ, those of the worst
  * class; else the service's own. NULL for NULL. The standings below go by it. */
 const struct cs_sizing_service *cs_judged(const struct cs_sizing_service *service,
                                           enum cs_sizing_target_kind kind);
 
-/* The result of the service's target of this kind. A limit for outages or data loss is missed if it
- * was exceeded at least once, and undecided if it wasn't in a single replication. */
+/* The verdict on the service's target of this kind; CS_TARGET_NONE also if it is not tested. */
 enum cs_target_result cs_result_of_target(const struct cs_sizing_service *service,
                                           enum cs_sizing_target_kind kind);
 
-/* The result with the failure rates that the design has, from good to bad. */
+/* The verdicts as people are told them, from the least to the most urgent. */
 enum cs_sizing_standing {
     CS_STANDING_NONE, /* no such target */
+    CS_STANDING_UNTESTED,
     CS_STANDING_MET,
     CS_STANDING_MET_UNCERTAIN,
-    CS_STANDING_MET_UNLIKELY, /* most plausible cases miss it */
+    CS_STANDING_UNLIKELY, /* most plausible cases miss it */
     CS_STANDING_UNDECIDED,
     CS_STANDING_MISSED
 };
@@ -66,12 +72,11 @@ cs_worst_standing(const struct cs_sizing_service *service); /* of all kinds */
 /* The downtime of a year that the target for the availability allows, in microseconds. */
 double cs_allowed_downtime(const struct cs_sizing_service *service);
 
-/* Whether the limit is missed, although it holds after every single failure. */
-bool cs_is_missed_by_overlaps(const struct cs_sizing_service *service,
-                              enum cs_sizing_target_kind kind);
+/* Whether a limit that is met is exceeded in the years, as by failures that overlap. */
+bool cs_is_met_but_exceeded(const struct cs_sizing_service *service,
+                            enum cs_sizing_target_kind kind);
 
-/* Whether `own` meets a target that `rival` misses. As in an assessment, a limit counts after
- * single failures: whether a rare overlap occurs in a campaign is chance. Either may be NULL. */
+/* Whether `own` meets a target that `rival` misses. Either may be NULL. */
 bool cs_wins_target(const struct cs_sizing_service *own, const struct cs_sizing_service *rival,
                     enum cs_sizing_target_kind kind);
 
@@ -82,7 +87,6 @@ bool cs_wins_any_target(const struct cs_sizing_service *own, const struct cs_siz
 /* How many targets of a campaign have each standing. */
 struct cs_target_score {
     size_t total, of[CS_STANDING_MISSED + 1];
-    size_t by_overlaps; /* of those that are missed */
 };
 
 struct cs_target_score cs_target_score_of(const struct cs_sizing *sizing);

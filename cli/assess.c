@@ -1,28 +1,31 @@
 /* clustersim assess: whether a design meets its targets, and the cheapest way to meet them. */
 #include "cli/assess/output.h"
 #include "cli/options.h"
-#include "cli/require_targets.h"
+#include "cli/target_status.h"
 #include "cli/workers.h"
 #include "scenarios/src/check/check.h"
-#include "study/evaluation/standings.h"
 
 /* Of the design as it is. */
-static int status_of(const struct cs_assess_order *order, const struct cs_assessment *assessment,
-                     bool requires_all)
+static int status_of(const struct cs_args *args, const struct cs_assess_order *order,
+                     const struct cs_assessment *assessment)
 {
     const struct cs_examined *before = &assessment->before;
-    bool has_errors = !cs_is_bare_cluster(order->design) && before->review != NULL &&
-                      before->review->of[CS_SEVERITY_ERROR] > 0;
-    const enum cs_target_result worst = cs_worst_result(before->combination->standings,
-                                                        assessment->n_goals);
-    const size_t untested = assessment->n_untested +
-                            cs_count_standings(before->combination->standings, assessment->n_goals,
-                                               CS_TARGET_NONE);
-    const int status = has_errors ? CS_EXIT_FAILED
-                       : order->design->n_targets == 0 && !requires_all
-                           ? CS_EXIT_HELD
-                           : cs_status_of_target(worst);
-    return cs_worse(status, requires_all && untested > 0 ? CS_EXIT_UNDECIDED : CS_EXIT_HELD);
+    const bool has_errors = !cs_is_bare_cluster(order->design) && before->review != NULL &&
+                            before->review->of[CS_SEVERITY_ERROR] > 0;
+    int status = has_errors ? CS_EXIT_FAILED : CS_EXIT_HELD;
+    for (size_t i = 0; i < assessment->n_untested; i++) {
+        const char *target = cs_arena_printf(args->arena, "target of %s", assessment->untested[i]);
+        status = cs_worse(status, cs_status_of_target(args, target, CS_TARGET_NONE));
+    }
+    for (size_t g = 0; g < assessment->n_goals; g++) {
+        const struct cs_goal *goal = &assessment->goals[g];
+        const char *target = cs_arena_printf(args->arena, "target of %s (%s)",
+                                             assessment->subjects[goal->subject].name, goal->text);
+        status = cs_worse(
+            status,
+            cs_status_of_target(args, target, cs_verdict_on(&before->combination->standings[g])));
+    }
+    return status;
 }
 
 static int interrupted(void)
@@ -41,6 +44,9 @@ static int command(const struct cs_args *args)
     if (cs_args_has(args, "list")) {
         return cs_assess_list(&order);
     }
+    if (!cs_require_any_target(args, order.design)) {
+        return CS_EXIT_USAGE;
+    }
     const struct cs_assess_request *request = &order.request;
     const struct cs_assessment *assessment = cs_assess(args->arena, request);
     if (assessment == NULL || cs_workers_were_interrupted()) {
@@ -50,8 +56,7 @@ static int command(const struct cs_args *args)
     if (!cs_assess_plans_make(&plans, &order, assessment)) {
         return interrupted();
     }
-    return cs_assess_output(&order, assessment, &plans,
-                            status_of(&order, assessment, cs_args_has(args, "require-targets")));
+    return cs_assess_output(&order, assessment, &plans, status_of(args, &order, assessment));
 }
 
 /* ---- The command line ---- */
@@ -62,7 +67,7 @@ static const struct cs_option options[] = {
     {"quiet", NULL, "show only the verdict"},
     {"save", "FILE", "write the design with the recommended changes: .json"},
     {"save-architecture", "FILE", "write the design in another architecture, if one is better"},
-    {"require-targets", NULL, "exit with 4 if a target is not tested, or there is none"},
+    CS_REQUIRE_TARGETS_OPTION,
     CS_JSON_OPTION,
     CS_WIDTH_OPTION,
     CS_HELP_OPTION,
@@ -130,7 +135,7 @@ const struct cs_command cs_command_assess = {
             "of JSON is for the present one. --test-plan-for chooses one for all. --save and "
             "--test-plan never replace a design or scenario.\n"
             "Exit status 0: the design as it is meets its targets, or has none. 1: it misses one, "
-            "or check finds errors. 4: undecided.\n",
+            "or check finds errors. 4: one is undecided or probably missed.\n",
     .examples = examples,
     .options = options,
     .least = 1,

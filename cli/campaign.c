@@ -4,7 +4,7 @@
 #include "cli/campaign/result.h"
 #include "cli/options.h"
 #include "cli/report.h"
-#include "cli/require_targets.h"
+#include "cli/target_status.h"
 #include "cli/warnings.h"
 #include "study/advice/advice.h"
 
@@ -65,7 +65,7 @@ static int prepare(const struct cs_args *args, const struct cs_ranks *ranks, str
     }
     cs_plan_of_years_fit(&p->plan, p->scenario);
     bool good = cs_service_is_known(args, &p->plan, p->scenario) &&
-                cs_require_campaign_targets(args, p->scenario);
+                cs_require_any_target(args, p->scenario->design);
     return good ? status : CS_EXIT_USAGE;
 }
 
@@ -147,11 +147,11 @@ const struct cs_command cs_command_campaign = {
         "--method auto uses control variates from 100 years on, and splitting if a pilot finds "
         "outages too rare. biased is another name for splitting.\n"
         "Without --years, --precision goes on for up to 1000000 years.\n"
-        "Exit status 1: the simulated and the analytical result differ significantly. Exit "
-        "status 4: --precision was not reached, or nothing in the design can fail. A missed "
-        "target alone gives status 0. With --require-targets, the status is 1 if a target for the "
-        "availability, an outage or data loss is missed, and 4 if one is undecided or "
-        "uncertain.\n",
+        "Limits for outages and data loss are judged after each single failure, as by "
+        "weak-points. Beside them stands how often the years exceed them.\n"
+        "Exit status 1: a target is missed, or the simulated and the analytical result differ "
+        "significantly. Exit status 4: a target is undecided or probably missed, --precision was "
+        "not reached, or nothing in the design can fail.\n",
     .examples = examples,
     .options = options,
     .least = 1,

@@ -8,7 +8,7 @@
 #include "cli/options.h"
 #include "cli/paths.h"
 #include "cli/report.h"
-#include "cli/require_targets.h"
+#include "cli/target_status.h"
 #include "cli/warnings.h"
 #include "reports/campaigns/change_title.h"
 #include "reports/campaigns/sizing_report.h"
@@ -17,7 +17,6 @@
 #include "study/architectures/purchases.h"
 #include "study/years/comparison.h"
 #include "study/years/price.h"
-#include "study/years/rare_misses.h"
 #include "study/years/settings.h"
 
 enum { DESIGNS_MOST = 26 }; /* as many as there are letters to call them by */
@@ -226,7 +225,7 @@ static int compare_entries(const struct cs_args *args, struct cs_plan_of_years *
     }
     for (size_t i = 0; i < all.count; i++) {
         if (!cs_service_is_known(args, plan, all.scenarios[i]) ||
-            !cs_require_campaign_targets(args, all.scenarios[i])) {
+            !cs_require_any_target(args, all.scenarios[i]->design)) {
             return CS_EXIT_USAGE;
         }
         cs_plan_of_years_fit(plan, all.scenarios[i]);
@@ -234,12 +233,6 @@ static int compare_entries(const struct cs_args *args, struct cs_plan_of_years *
     *compared = cs_years_compare(args->arena, plan, all.scenarios, all.count);
     if (compared->comparison != NULL) {
         complete(args, &all, compared);
-        for (size_t i = 0; !compared->interrupted && i < all.count; i++) {
-            compared->interrupted = cs_source_is_regular(all.sources[i]) &&
-                                    !cs_rare_misses_explain(all.sources[i], CS_NO_CHANGES,
-                                                            all.scenarios[i], &plan->workers,
-                                                            compared->designs[i]);
-        }
     }
     return CS_EXIT_HELD;
 }
@@ -267,8 +260,8 @@ static int status_of_targets(const struct cs_args *args,
     }
     int status = CS_EXIT_HELD;
     for (size_t i = 0; i < comparison->n_designs; i++) {
-        status = cs_worse(status,
-                          cs_require_status(args, comparison->designs[i], comparison->labels[i]));
+        status = cs_worse(
+            status, cs_status_of_targets(args, comparison->designs[i], comparison->labels[i]));
     }
     return status;
 }
@@ -334,7 +327,7 @@ static const struct cs_option options[] = {
     CS_YEARS_RESULT_OPTIONS("show only the conclusions",
                             "also show the difference for every service"),
     CS_YEARS_OPTIONS,
-    CS_REQUIRE_TARGETS_OPTION,
+    CS_COUNT_TARGETS_OPTION,
     CS_HEADING("Reports"),
     CS_REPORT_OPTION,
     CS_COVER_OPTIONS,

@@ -5,19 +5,16 @@
 #include "cli/options.h"
 #include "cli/outputs.h"
 #include "cli/report.h"
-#include "cli/require_targets.h"
 #include "cli/run/first_run.h"
 #include "cli/run/pace.h"
 #include "cli/run/repetitions.h"
+#include "cli/target_status.h"
 #include "cli/warnings.h"
 #include "cli/workers.h"
-#include "reports/document/advice.h"
 #include "reports/document/spread.h"
-#include "reports/document/targets.h"
 #include "study/advice/advice.h"
 #include "study/control_room.h"
 #include "study/repeat.h"
-#include "study/replications.h"
 
 /* ---- Repetitions ---- */
 
@@ -32,12 +29,11 @@ static bool prints_range(const struct cs_args *args)
 /* Repeats the run as often as was asked for, or as is usual. False after a message when Ctrl-C
  * came: *result is then of the runs that were made, if any. */
 static bool repeat(const struct cs_args *args, const struct cs_first_run *run,
-                   const struct cs_judgement *judgement, const struct cs_spread **result)
+                   struct cs_judgement *judgement, const struct cs_spread **result)
 {
-    bool is_needed = cs_args_has(args, "report") || cs_args_has(args, "require-targets");
+    bool is_needed = cs_args_has(args, "report") || cs_has_target(judgement);
     bool is_default = run->runs == 0 && (prints_range(args) || is_needed);
-    size_t count = (size_t)(is_default ? cs_runs_default(cs_replication_records(run->trace))
-                                       : run->runs);
+    size_t count = (size_t)(is_default ? cs_runs_usual(run->trace, judgement) : run->runs);
     if (count < CS_RUNS_LEAST) {
         return true;
     }
@@ -52,12 +48,11 @@ static bool repeat(const struct cs_args *args, const struct cs_first_run *run,
 
 /* False after a message when Ctrl-C came. */
 static bool advise(const struct cs_first_run *run, const struct cs_judgement *judgement,
-                   const struct cs_spread *spread, const struct cs_advice_list **advice)
+                   const struct cs_advice_list **advice)
 {
     const struct cs_workers workers = cs_pool_workers((unsigned)run->threads);
-    const struct cs_advised_run advised = {run->source,  run->scenario,
-                                           run->options, run->trace,
-                                           judgement,    cs_targets_worst_run(spread, judgement)};
+    const struct cs_advised_run advised = {run->source, run->scenario, run->options,
+                                           run->trace,  judgement,     judgement->worst_run};
     bool whole = cs_advise_run(&advised, &workers, advice);
     if (!whole) {
         cs_say("interrupted: the recommendations are missing");
@@ -85,22 +80,6 @@ static int keep_trace(const struct cs_args *args, const struct cs_trace *trace)
     return status;
 }
 
-/* With --require-targets, a target that any repetition misses fails the run, as the summary says.
- */
-static void require_targets(struct cs_judgement *judgement, const struct cs_spread *spread,
-                            const struct cs_advice_list *advice)
-{
-    const struct cs_advice *procedure = cs_advised_procedure(&(struct cs_report){.advice = advice});
-    bool is_missed = cs_targets_worst_run(spread, judgement) != SIZE_MAX;
-    for (size_t i = 0; procedure != NULL && i < procedure->n_targets; i++) {
-        is_missed = is_missed || procedure->targets[i].misses > 0;
-    }
-    cs_oracle_require_targets(judgement);
-    if (is_missed) {
-        judgement->exit_status = 1;
-    }
-}
-
 static int run_one(const struct cs_args *args, struct cs_arena *arena, const char *path,
                    const struct cs_report_wish *wish, uint64_t factor_ppm, bool first)
 {
@@ -126,16 +105,17 @@ static int run_one(const struct cs_args *args, struct cs_arena *arena, const cha
     bool whole = repeat(args, &run, judgement, &spread);
     if (whole && run.runs != 1 && (prints_range(args) || cs_args_has(args, "report")) &&
         strcmp(path, "-") != 0) {
-        whole = advise(&run, judgement, spread, &options.advice);
+        whole = advise(&run, judgement, &options.advice);
     }
     if (whole && (prints_range(args) || cs_args_has(args, "report"))) {
         options.control_rooms = cs_control_rooms_try(arena, run.scenario, run.options, trace);
     }
-    bool requires = cs_args_has(args, "require-targets");
-    if (requires) {
-        require_targets(judgement, spread, options.advice);
+    if (cs_args_has(args, "require-targets")) {
+        cs_oracle_require_targets(judgement);
     }
-    options.spread = cs_args_has(args, "runs") || prints_range(args) || requires ? spread : NULL;
+    options.spread = cs_args_has(args, "runs") || prints_range(args) || cs_has_target(judgement)
+                         ? spread
+                         : NULL;
     int done = whole ? judgement->exit_status : CS_EXIT_INTERRUPTED;
     const struct cs_design_review *review = wish->n_files == 0
                                                 ? NULL
@@ -236,7 +216,7 @@ static const struct cs_option options[] = {
     {"target", "SERVICE=TARGET",
      "a target, such as \"Log in=5m\" or \"Log in=storage 1h\"; may be repeated"},
     CS_REQUIRE_TARGETS_OPTION,
-    {"runs", "N", "runs for the typical range (default: 100; 1: off)"},
+    {"runs", "N", "runs for targets and the typical range (default: 100)"},
     CS_SEED_OPTION,
     {"until", "DURATION", "end time, such as 90s or 1h30m (default: scenario's)"},
     {"failures", NULL, "add random failures (\"Failures\" in the design)"},
@@ -278,13 +258,13 @@ const struct cs_command cs_command_run = {
     .text = "Durations such as the start of a service vary at random, so one run is one of many "
             "possible results. By default, the scenario is run 100 times with different random "
             "numbers, and the result shows the typical range beside the first run. Scenarios with "
-            "very many events are repeated less often. --runs 1 turns this off.\n"
+            "very many events and no target are repeated less often. --runs 1 turns this off.\n"
             "With --fault, the file is a design. `clustersim faults FILE --details` lists the "
             "failures. They happen after 10 minutes, or when the option says so: \"PowerLoss Node1 "
             "at 20m\", or \"PowerLoss Node2 after 5m\" (after the failure before it).\n"
-            "Use - to read a scenario from standard input. The exit status is that of the first "
-            "run, not of its repetitions; with several scenarios, it is the worst of theirs. "
-            "--require-targets also counts the repetitions.\n",
+            "A target is met only if all runs meet it. Expectations are about the first run.\n"
+            "Use - to read a scenario from standard input. With several scenarios, the exit status "
+            "is the worst of theirs.\n",
     .examples = examples,
     .options = options,
     .least = 1,

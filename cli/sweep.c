@@ -9,10 +9,10 @@
 #include "cli/cli.h"
 #include "cli/options.h"
 #include "cli/report.h"
+#include "cli/target_status.h"
 #include "cli/warnings.h"
 #include "reports/campaigns/sizing_report.h"
 #include "study/years/comparison.h"
-#include "study/years/rare_misses.h"
 
 enum { PARAMETERS_MOST = 2, VALUES_MOST = 100, STEPS_MOST = 1000 };
 
@@ -187,8 +187,7 @@ static const struct cs_scenario **load_all(const struct cs_args *args,
 
 /* Runs one of them, or what is left of it: each has a checkpoint of its own. Returns an exit
  * status, after messages; `step` has no sizing when not one replication was complete. */
-static int run_step(const struct cs_args *args, const struct cs_source *source,
-                    struct cs_years *years, struct cs_sizing_step *step)
+static int run_step(const struct cs_args *args, struct cs_years *years, struct cs_sizing_step *step)
 {
     bool agree = true;
     int status = cs_parts_resume(args, years);
@@ -206,10 +205,13 @@ static int run_step(const struct cs_args *args, const struct cs_source *source,
     if (sizing != NULL) {
         sizing->command = cs_years_command(args, args->arena);
         step->sizing = sizing;
-        years->interrupted = years->interrupted ||
-                             (cs_source_is_regular(source) &&
-                              !cs_rare_misses_explain(source, CS_NO_CHANGES, years->scenario,
-                                                      &years->plan->workers, sizing));
+        const char *values = step->values[1] == NULL
+                                 ? step->values[0]
+                                 : cs_arena_printf(args->arena, "%s and %s", step->values[0],
+                                                   step->values[1]);
+        status = cs_worse(
+            status, cs_status_of_targets(args, sizing,
+                                         cs_arena_printf(args->arena, "the step with %s", values)));
     }
     return cs_worse(status, cs_status_of_years(sizing, years->interrupted, agree));
 }
@@ -235,8 +237,7 @@ static int run_all(const struct cs_args *args, const struct cs_source *source,
             cs_parts_identify(&all[i], args, source);
             own.checkpoint = cs_arena_printf(args->arena, "%s.%zu", plan->checkpoint, i + 1);
         }
-        int status = run_step(args, source_of(args, source, sweep, &sweep->steps[i]), &all[i],
-                              &sweep->steps[i]);
+        int status = run_step(args, &all[i], &sweep->steps[i]);
         worst = cs_worse(worst, status);
         if (!has_run(status)) {
             sweep->n_steps = sweep->steps[i].sizing != NULL ? i + 1 : i;
@@ -272,7 +273,8 @@ static int command(const struct cs_args *args)
     if (scenarios == NULL) {
         return status;
     }
-    if (!cs_service_is_known(args, &plan, scenarios[0])) {
+    if (!cs_service_is_known(args, &plan, scenarios[0]) ||
+        !cs_require_any_target(args, scenarios[0]->design)) {
         return CS_EXIT_USAGE;
     }
     for (size_t i = 0; i < sweep.n_steps; i++) {
@@ -308,6 +310,7 @@ static const struct cs_option options[] = {
     CS_YEARS_RESULT_OPTIONS("show only the best and the worst value",
                             "also show the results of every service"),
     CS_YEARS_OPTIONS,
+    CS_COUNT_TARGETS_OPTION,
     {"checkpoint", "FILE", "save progress in FILE.1, FILE.2 ...; continue from them"},
     CS_HEADING("Reports"),
     CS_REPORT_OPTION,

@@ -8,10 +8,12 @@
 #include "cli/progress.h"
 #include "cli/system/os.h"
 #include "cli/system/pool.h"
+#include "cli/target_status.h"
 #include "cli/test/case.h"
 #include "cli/test/failed.h"
 #include "cli/test/output.h"
 #include "cli/test/report.h"
+#include "cli/test/required.h"
 #include "cli/test/watch.h"
 #include "cli/warnings.h"
 #include "models/run.h"
@@ -175,6 +177,17 @@ static void skip_rest(struct session *session, const char *why)
     }
 }
 
+static void add_required_targets(struct session *session)
+{
+    struct cs_suite *suite = &session->suite;
+    struct cs_suite_case *result = &session->results[suite->count];
+    *result = cs_required_targets(session->args->arena, session->results, suite->count);
+    suite->count++;
+    suite->found++;
+    suite->exit_status = cs_worse(suite->exit_status, result->exit_status);
+    put_case(session, result);
+}
+
 static void run_all(struct session *session)
 {
     size_t count = session->plan.count * session->runs;
@@ -188,7 +201,7 @@ static void run_all(struct session *session)
     session->goldens = CS_NEW_ARRAY(arena, const char *, session->window);
     session->latest = CS_NEW_ARRAY(arena, struct cs_suite_case, session->window);
     session->findings.arena = arena;
-    session->results = CS_NEW_ARRAY(arena, struct cs_suite_case, session->plan.count);
+    session->results = CS_NEW_ARRAY(arena, struct cs_suite_case, session->plan.count + 1);
     session->suite.cases = session->results;
     cs_models_prepare();
     enum cs_pool_end end = cs_pool_run(&session->pool, count);
@@ -201,7 +214,11 @@ static void run_all(struct session *session)
                        : cs_worse(session->status, session->files) != CS_EXIT_HELD
                            ? "not run: a file could not be written"
                            : "not run: an earlier test case failed (--fail-fast)");
+    const bool is_complete = session->suite.count == session->plan.count;
     session->suite.count = session->plan.count;
+    if (session->rules.require_targets && is_complete) {
+        add_required_targets(session);
+    }
     cs_suite_count(&session->suite);
 }
 
@@ -280,6 +297,7 @@ static bool read_options(struct session *session, struct cs_choice *choice)
     session->rules.repeat = 1;
     session->rules.update = cs_args_has(args, "update");
     session->rules.require_golden = cs_args_has(args, "require-golden");
+    session->rules.require_targets = cs_args_has(args, "require-targets");
     session->rules.strict = cs_args_has(args, "strict");
     session->rules.options = deciding_options(args);
     choice->only = cs_args_values(args, "only", &choice->n_only);
@@ -624,6 +642,7 @@ static const struct cs_option options[] = {
     {"strict", NULL,
      "fail on warnings and on golden files without a scenario; with --random, on violations that "
      "docs/reference/exceptions.md allows"},
+    CS_REQUIRE_TARGETS_OPTION,
     {"seeds", "N", "run each case with N random seeds; report each expectation once"},
     {"repeat", "N", "run each case N times; fail if the traces differ"},
     {"max-time", "DURATION", "limit of the simulated time of a case (default: none)"},
@@ -667,7 +686,8 @@ const struct cs_command cs_command_test = {
             "and links to folders are ignored. For each case that does not pass, the result shows "
             "the reason and the command that repeats it. It is the same on any number of "
             "processors. A case is one of:\n"
-            "- passed: all expectations and documented outcomes were met\n"
+            "- passed: all expectations and documented outcomes were met, and each target in all "
+            "of 100 runs\n"
             "- failed: one was not met, an action had no effect, the run differs from its golden "
             "file (golden/NAME.story) or from a repetition, a limit was exceeded, or --strict "
             "found a warning or a golden file without a scenario\n"

@@ -4,8 +4,8 @@
 #include "cli/options.h"
 #include "cli/outputs.h"
 #include "cli/patterns.h"
-#include "cli/require_targets.h"
 #include "cli/system/pool.h"
+#include "cli/target_status.h"
 #include "cli/warnings.h"
 #include "cli/weak_points/output.h"
 #include "cli/workers.h"
@@ -208,7 +208,7 @@ static const struct cs_option options[] = {
     {"seed", "N", "random seed, decimal or 0x... (default: 1, or the scenario's)"},
     {"jobs", "N", "threads (default: one per processor)"},
     CS_HEADING("Build servers"),
-    {"require-targets", NULL, "refuse a design without an outage target"},
+    CS_REQUIRE_TARGETS_OPTION,
     {"fail-on-new", NULL, "with --against: exit with 1 if a weak point is new or worse"},
     {"strict", NULL, "exit with 1 on warnings, and on errors that check finds"},
     CS_HEADING("Large designs"),

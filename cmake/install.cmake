@@ -9,6 +9,7 @@ install(FILES ${CMAKE_CURRENT_BINARY_DIR}/clustersim.bash RENAME clustersim
 install(DIRECTORY scenarios DESTINATION ${CMAKE_INSTALL_DATADIR}/clustersim
         FILES_MATCHING PATTERN "*.json" PATTERN "*.story" PATTERN "README.md"
         REGEX "scenarios/src$" EXCLUDE)
+install(FILES CHANGELOG.md DESTINATION ${CMAKE_INSTALL_DATADIR}/clustersim)
 install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DATADIR}/clustersim)  # its README links there
 install(FILES tools/debian/copyright DESTINATION ${CMAKE_INSTALL_DOCDIR})
 if(CS_ALONE)

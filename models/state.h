@@ -366,6 +366,7 @@ struct cs_world {
      * waits for the Management Server, and which of them an operator doesn't reach. Don't clear it
      * while a run is under way. */
     bool outages_only;
+    bool watches_cameras; /* which of them an operator doesn't reach is an outage, too */
     /* The cause of what follows from the present event: its first record, or that record's cause if
      * the sink doesn't get it. */
     uint64_t trigger;

@@ -59,12 +59,13 @@ static void add(struct cs_expects *expects, const struct cs_record *record,
     it->record = record;
     it->form = cs_expect_form_named(record->what);
     it->rule = it->form == VERDICT ? rule_named(judgement, cs_ow_name(record->subject)) : -1;
-    it->reached = it->left = it->out_since = it->actual_since = -1;
+    it->reached = it->left = it->out_since = it->outage.since = it->actual_since = -1;
     it->who = (struct cs_ow_ref){CS_OW_OTHER, -1};
     it->counting = record->from == NULL;
     it->verdict = &expects->verdicts[expects->count];
     cs_expect_read_event(it);
     it->verdict->expect = record;
+    it->verdict->is_target = it->form == TARGET_OUTAGE || it->form == TARGET_LOSS;
     it->verdict->id = record->rule == NULL ? "" : record->rule;
     it->verdict->verdict = CS_VERDICT_UNDECIDED;
     it->next = (int)cs_map_get(expects->by_subject, record->subject, strlen(record->subject), -1);
@@ -119,6 +120,9 @@ static void get_ready(struct cs_expects *expects)
         it->about_work = it->form == OUTAGE_AT_MOST || it->form == OUTAGE_AT_LEAST ||
                          is_of_outages(it) || cs_same_text(it->record->to, "working") ||
                          cs_same_text(it->record->to, "not working");
+        if (cs_expect_is_of_video(expects, it)) {
+            cs_expect_list_cameras(expects, it);
+        }
     }
     expects->room = resources + 1;
     expects->meant_ready = true;
@@ -237,48 +241,72 @@ static bool limits_any(const struct cs_expects *expects, const struct cs_expect 
 
 /* A limit counts the time of an outage for which a failure of its types blocks. The failure that
  * began the outage counts as long as any blocker is no later than it. */
+void cs_expect_count_outage(struct cs_expects *expects, struct cs_expect *it,
+                            struct cs_outage_count *count, struct cs_lack lack)
+{
+    const cs_time now = expects->world->now;
+    if (count->unexamined_from > 0 && now - count->unexamined_from > it->record->value) {
+        it->is_overlap_unknown = true;
+    }
+    if (lack.is_out && !count->is_out) {
+        count->began = lack.seq;
+        count->is_exempt = it->form == TARGET_OUTAGE &&
+                           cs_told_other_room_survives(expects->world, it->who);
+        count->root = cs_told_failure_type(expects->world, count->began);
+        count->length = cs_expect_is_loss(it) ? -edge_storage(expects->world, it->who, count->root)
+                                              : 0;
+    } else if (count->since >= 0) {
+        count->length += now - count->since;
+        it->longest_seq = count->length > it->longest ? count->began : it->longest_seq;
+        it->longest = count->length > it->longest ? count->length : it->longest;
+    }
+    count->is_out = lack.is_out;
+    const bool counts = lack.is_out && !count->is_exempt;
+    const unsigned types = lack.blockers.types |
+                           (lack.blockers.earliest <= count->began ? 1U << count->root : 0);
+    count->since = counts && limits_any(expects, it, types) ? now : -1;
+    if (!counts || lack.blockers.is_recorded || count->since >= 0) {
+        count->unexamined_from = 0;
+    } else if (count->unexamined_from == 0 && limits_any(expects, it, expects->failed_types)) {
+        count->unexamined_from = now;
+    }
+}
+
 static void account_target(struct cs_expects *expects, struct cs_expect *it)
 {
-    struct cs_expect_blame *blame = &it->blame;
-    const cs_time now = expects->world->now;
-    if (blame->unexamined_from > 0 && now - blame->unexamined_from > it->record->value) {
-        blame->is_unknown = true;
+    struct cs_lack lack = {it->unreached_seq != 0, it->unreached_seq, it->blockers};
+    if (!cs_expect_serves(expects, it->who)) {
+        lack.is_out = true;
+        lack.seq = it->outage.is_out ? 0 : outage_seq(expects, it);
     }
-    bool is_out = !cs_expect_serves(expects, it->who);
-    if (is_out && !blame->is_out) {
-        blame->began = outage_seq(expects, it);
-        blame->is_exempt = it->form == TARGET_OUTAGE &&
-                           cs_told_other_room_survives(expects->world, it->who);
-        blame->root = cs_told_failure_type(expects->world, blame->began);
-        it->count = cs_expect_is_loss(it) ? -edge_storage(expects->world, it->who, blame->root) : 0;
-    } else if (it->out_since >= 0) {
-        it->count += now - it->out_since;
-        it->longest = it->count > it->longest ? it->count : it->longest;
+    cs_expect_count_outage(expects, it, &it->outage, lack);
+    if (it->cameras != nullptr) {
+        cs_expect_count_cameras(expects, it, lack);
     }
-    blame->is_out = is_out;
-    unsigned types = blame->types | (blame->earliest <= blame->began ? 1U << blame->root : 0);
-    it->out_since = is_out && !blame->is_exempt && limits_any(expects, it, types) ? now : -1;
-    if (!is_out || blame->is_exempt || blame->is_recorded || it->out_since >= 0) {
-        blame->unexamined_from = 0;
-    } else if (blame->unexamined_from == 0 && limits_any(expects, it, expects->failed_types)) {
-        blame->unexamined_from = now;
+}
+
+static void add_blocker(const struct cs_observed *world, struct cs_told_blockers *blockers,
+                        const struct cs_record *record)
+{
+    if (record->value == 0) {
+        const bool is_recorded = strcmp(record->what, CS_NO_BLOCKER) != 0;
+        *blockers = (struct cs_told_blockers){is_recorded, 0, record->cause};
     }
+    blockers->types |= record->cause == 0 ? 0 : 1U << cs_told_failure_type(world, record->cause);
+    blockers->earliest = record->cause < blockers->earliest ? record->cause : blockers->earliest;
 }
 
 static void see_blocker(struct cs_expects *expects, const struct cs_record *record)
 {
     for (int64_t at = cs_map_find(expects->by_subject, record->subject, -1); at >= 0;
          at = expects->all[at].next) {
-        struct cs_expect_blame *blame = &expects->all[at].blame;
-        if (record->value == 0) {
-            blame->is_recorded = strcmp(record->what, CS_NO_BLOCKER) != 0;
-            blame->types = 0;
-            blame->earliest = record->cause;
+        add_blocker(expects->world, &expects->all[at].blockers, record);
+    }
+    if (expects->recorders != nullptr) {
+        const struct cs_ow_ref who = cs_told_find(expects->world, record->subject);
+        if (who.type == CS_OW_CLIENT && who.index >= 0 && who.index < expects->n_recorders) {
+            add_blocker(expects->world, &expects->recorders[who.index].blockers, record);
         }
-        blame->types |= record->cause == 0
-                            ? 0
-                            : 1U << cs_told_failure_type(expects->world, record->cause);
-        blame->earliest = record->cause < blame->earliest ? record->cause : blame->earliest;
     }
 }
 
@@ -452,6 +480,7 @@ void cs_expects_see(struct cs_expects *expects, const struct cs_record *record)
     } else if (expects->meant_ready && record->kind == CS_KIND_DECLARE) {
         make_room(expects);
     }
+    cs_expect_see_cameras(expects, record);
     bool client = expects->world->subject.type == CS_OW_CLIENT &&
                   !cs_told_reworded(expects->world, record);
     if (record->kind == CS_KIND_WORK && client) {
@@ -546,10 +575,16 @@ static void finish_target(struct cs_expects *expects, struct cs_expect *it)
     if (is_of_outages(it)) {
         account_target(expects, it);
         see_lost_recordings(expects, it);
-        seq = it->lost.everything ? it->lost.seq : seq;
-        /* one that lasts may still become too long */
-        open = it->out_since >= 0 || it->blame.is_unknown || it->blame.unexamined_from > 0;
-        it->verdict->is_explained = it->verdict->is_explained || it->blame.is_unknown;
+        seq = it->lost.everything ? it->lost.seq : it->longest_seq != 0 ? it->longest_seq : seq;
+        /* An outage that lasts may still become too long. */
+        it->verdict->is_ongoing = it->outage.since >= 0;
+        open = it->is_overlap_unknown || it->outage.unexamined_from > 0;
+        for (int c = 0; it->cameras != nullptr && c < expects->n_recorders; c++) {
+            it->verdict->is_ongoing |= it->cameras[c].since >= 0;
+            open |= it->cameras[c].unexamined_from > 0;
+        }
+        open |= it->verdict->is_ongoing;
+        it->verdict->is_explained = it->verdict->is_explained || it->is_overlap_unknown;
     } else if (it->loss_after == 0 ||
                limits_any(expects, it, cs_told_failure_types(expects->world))) {
         /* A restore or forced failover doesn't say which of the run's failures it follows. */
@@ -565,31 +600,6 @@ static void finish_target(struct cs_expects *expects, struct cs_expect *it)
     bool reached = is_limit ? it->longest > target->value : it->longest >= target->value;
     if (!open || reached) {
         cs_expect_decide(expects, it, reached != is_limit, seq, now, NULL);
-    }
-}
-
-bool cs_expect_is_limit_of(enum cs_expect_form form, const struct cs_record *record,
-                           const struct cs_record *missed)
-{
-    const size_t length = strlen(missed->subject);
-    return (form == TARGET_OUTAGE || form == TARGET_LOSS) &&
-           strncmp(record->subject, missed->subject, length) == 0 &&
-           (record->subject[length] == '\0' || record->subject[length] == ',');
-}
-
-/* A target that is known to be missed: one of its limits must be, and none then fails the run. */
-static void finish_missed(struct cs_expects *expects, struct cs_expect *it)
-{
-    bool is_missed = false, is_open = false;
-    for (struct cs_expect *other = expects->all; other < expects->all + expects->count; other++) {
-        if (cs_expect_is_limit_of(other->form, other->record, it->record)) {
-            other->verdict->fail_expected = other->verdict->verdict == CS_VERDICT_FAIL;
-            is_missed |= other->verdict->fail_expected;
-            is_open |= other->verdict->verdict == CS_VERDICT_UNDECIDED;
-        }
-    }
-    if (is_missed || !is_open) {
-        cs_expect_decide(expects, it, is_missed, 0, expects->world->now, NULL);
     }
 }
 
@@ -650,9 +660,6 @@ static void finish_one(struct cs_expects *expects, struct cs_expect *it,
     case FAILOVERS_AT_MOST:
         cs_expect_finish_failovers(expects, it);
         break;
-    case MISSED:
-        finish_missed(expects, it);
-        break;
     case PROPERTY:
         cs_expect_finish_property(expects, it);
         break;
@@ -662,6 +669,7 @@ static void finish_one(struct cs_expects *expects, struct cs_expect *it,
     case WITHIN:
     case AT:
     case VERDICT:
+    case MISSED:
         break;
     }
 }
@@ -679,12 +687,7 @@ void cs_expects_finish(struct cs_expects *expects, struct cs_judgement *judgemen
 {
     judgement->expectations = expects->verdicts;
     judgement->expectation_count = expects->count;
-    /* Two passes: that a target is missed can only be decided after the target. */
-    for (size_t i = 0; i < 2 * expects->count; i++) {
-        struct cs_expect *it = &expects->all[i % expects->count];
-        if ((it->form == MISSED) != (i >= expects->count)) {
-            continue;
-        }
+    for (struct cs_expect *it = expects->all; it < expects->all + expects->count; it++) {
         finish_one(expects, it, judgement);
         bool spared = expects->spares_texts && it->verdict->verdict == CS_VERDICT_PASS;
         it->verdict->expected = spared ? "" : cs_expect_wanted(expects, it);
@@ -695,4 +698,5 @@ void cs_expects_finish(struct cs_expects *expects, struct cs_judgement *judgemen
             cs_expect_review(expects, it);
         }
     }
+    cs_accept_misses(expects->world->arena, judgement);
 }

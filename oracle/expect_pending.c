@@ -9,7 +9,8 @@ static bool is_needed(const struct cs_expects *expects, struct cs_ow_ref who,
     const struct cs_observed *world = expects->world;
     const struct cs_ow_ref noted = cs_told_find(world, note->subject);
     if (noted.type == who.type && noted.index == who.index) {
-        return !cs_expect_is_good(note->to);
+        /* A role that is Pending or Failed works as long as the resources that it needs do. */
+        return who.type != CS_OW_GROUP && !cs_expect_is_good(note->to);
     }
     return noted.type == CS_OW_RESOURCE && cs_same_text(note->to, "not working") &&
            expects->needed[noted.index] && expects->meant[noted.index] &&
@@ -37,6 +38,27 @@ static bool breaks(const struct cs_expects *expects, const struct cs_expect *it,
            is_needed(expects, it->who, note);
 }
 
+/* Whether the run has shown the same change recur since its last cause, after a pause at least half
+ * as long. That is a cycle, such as a retry that fails each time, and a longer run would always end
+ * before its next turn. */
+static bool recurs(const struct cs_trace *trace, const struct cs_record *note)
+{
+    cs_time last = -1, longest_pause = 0;
+    for (const struct cs_record *it = trace->records; it < note; it++) {
+        const bool is_change = it->kind == CS_KIND_STATE || it->kind == CS_KIND_WORK;
+        if (it->kind == CS_KIND_ACTION || (is_change && cs_same_text(it->to, "Expired"))) {
+            last = -1;
+            longest_pause = 0;
+        } else if (is_change && cs_same_text(it->to, note->to) && !cs_same_text(it->from, it->to) &&
+                   cs_same_text(it->subject, note->subject)) {
+            const cs_time pause = last < 0 ? 0 : it->t_us - last;
+            longest_pause = pause > longest_pause ? pause : longest_pause;
+            last = it->t_us;
+        }
+    }
+    return longest_pause > 0 && (note->value - last) / 2 <= longest_pause;
+}
+
 const struct cs_record *cs_expect_pending(const struct cs_expects *expects,
                                           const struct cs_expect *it)
 {
@@ -44,7 +66,8 @@ const struct cs_record *cs_expect_pending(const struct cs_expects *expects,
     const struct cs_record *first = NULL;
     for (size_t i = trace->count - 1;
          i-- > 0 && cs_same_text(trace->records[i].what, CS_NOTE_PENDING);) {
-        first = breaks(expects, it, &trace->records[i]) ? &trace->records[i] : first;
+        const struct cs_record *note = &trace->records[i];
+        first = breaks(expects, it, note) && !recurs(trace, note) ? note : first;
     }
     return first;
 }

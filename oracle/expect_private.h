@@ -32,19 +32,37 @@ enum cs_expect_form {
 /* The form with this name in traces; FORMS: there is none. */
 enum cs_expect_form cs_expect_form_named(const char *name);
 
-/* Which failures the present outage of a target's subject counts for. */
-struct cs_expect_blame {
+/* What keeps a service from working, as the trace has last said. */
+struct cs_told_blockers {
+    bool is_recorded;  /* the trace names them … */
+    unsigned types;    /* … with 1 << t for the type of each cause … */
+    uint64_t earliest; /* … of which this is the first */
+};
+
+/* Whether the subject of a target is unavailable at this instant, since which record, and why. */
+struct cs_lack {
+    bool is_out;
+    uint64_t seq;
+    struct cs_told_blockers blockers;
+};
+
+/* The present outage of a target's subject, and how much of it counts for the target. */
+struct cs_outage_count {
     bool is_out;
     bool is_exempt;            /* the outage began with the loss of one of several control rooms */
     uint64_t began;            /* the record */
     enum cs_failure_type root; /* of the failure behind that */
-    bool is_recorded;          /* the trace names its blockers … */
-    unsigned types;            /* … with 1 << t for the type of each cause … */
-    uint64_t earliest;         /* … of which this is the first */
-    /* Without blockers: the time of a later fault that the limit is for, or 0; and whether an
-     * outage went on after one for longer than the limit. */
+    cs_time length;            /* that has counted until `since` */
+    cs_time since;             /* -1: it doesn't count now */
+    /* Without blockers: the time of a later fault that the limit is for, or 0. */
     cs_time unexamined_from;
-    bool is_unknown;
+};
+
+/* Whether the cameras of a recording server give live video. */
+struct cs_recorder_video {
+    bool is_dark;
+    uint64_t since_seq;
+    struct cs_told_blockers blockers;
 };
 
 struct cs_expect {
@@ -78,7 +96,15 @@ struct cs_expect {
     const char *actual;   /* the state when it was decided */
     bool is_true;         /* it was not only what the cluster believed */
     cs_time actual_since; /* -1: unknown */
-    struct cs_expect_blame blame;
+    struct cs_told_blockers blockers;
+    struct cs_outage_count outage;
+    /* Without blockers, an outage went on after a later fault for longer than the limit. */
+    bool is_overlap_unknown;
+    /* Of a target for live video: the outages of each recording, by client; and the note since
+     * which some recording servers are out of the operator's reach, or 0. */
+    struct cs_outage_count *cameras;
+    uint64_t unreached_seq;
+    uint64_t longest_seq;     /* the record with which the longest outage began */
     unsigned loss_after;      /* "DataLossAfter": 1 << t for each type of failure; 0: all */
     struct cs_lost_data lost; /* of a database */
     struct cs_expect_verdict *verdict;
@@ -96,6 +122,9 @@ struct cs_expects {
     bool *needed;  /* resources without which their role is unavailable */
     bool *stopped; /* by resource: somebody took it offline, and it has not been Online since */
     size_t room;   /* of these three */
+    struct cs_recorder_video *recorders; /* by client; NULL without a target for live video */
+    int n_recorders;
+    bool storage_stops_video; /* ShutdownOnStorageFailure */
     bool meant_ready;
     bool spares_texts;
     uint64_t last_seq;
@@ -123,6 +152,21 @@ static inline bool cs_expect_is_loss(const struct cs_expect *it)
  * family of services, such as "client/Recording". */
 bool cs_expect_is_limit_of(enum cs_expect_form form, const struct cs_record *record,
                            const struct cs_record *missed);
+
+/* Decides the expectations that a target is missed, from the verdicts on its limits. */
+void cs_accept_misses(struct cs_arena *arena, struct cs_judgement *judgement);
+
+/* Adds the time since the last instant to an outage, and to the target's `longest`. */
+void cs_expect_count_outage(struct cs_expects *expects, struct cs_expect *it,
+                            struct cs_outage_count *count, struct cs_lack lack);
+
+/* A target for live video: whether it is one; prepares it; follows the recording servers; and
+ * counts the outages of their cameras, after those of the `service` itself. */
+bool cs_expect_is_of_video(const struct cs_expects *expects, const struct cs_expect *it);
+void cs_expect_list_cameras(struct cs_expects *expects, struct cs_expect *it);
+void cs_expect_see_cameras(struct cs_expects *expects, const struct cs_record *record);
+void cs_expect_count_cameras(struct cs_expects *expects, struct cs_expect *it,
+                             struct cs_lack service);
 
 /* Whether a role lacks the resource; whether something works; whether the expected state holds. */
 bool cs_expect_lacks(const struct cs_expects *expects, int resource);

@@ -77,6 +77,24 @@ static cs_time staggered_power_loss(const struct cs_observed *world)
     return 0;
 }
 
+/* Whether the only thing that happens is a run of the Server Configurator by which nobody should
+ * plan: the cluster takes it for a failure, or its monitoring is paused, which Windows cannot do
+ * (guide, page 17). */
+static bool misuses_configurator(const struct cs_observed *world)
+{
+    bool is_paused = false, has_run = false, is_misused = false;
+    for (size_t i = 0; i < world->trace->count; i++) {
+        const struct cs_record *it = &world->trace->records[i];
+        const bool is_action = it->kind == CS_KIND_ACTION;
+        is_paused |= is_action && !has_run && cs_same_text(it->what, "Suspend-Monitoring");
+        has_run |= is_action && cs_same_text(it->what, "Configure-Server");
+        is_misused |= has_run &&
+                      (is_paused || (it->kind == CS_KIND_COUNT && world->pair == nullptr &&
+                                     cs_same_text(it->to, "allowed")));
+    }
+    return is_misused && cs_told_failure_types(world) == 1U << CS_AFTER_MAINTENANCE;
+}
+
 /* Why the run did not test the target; NULL: it did. Sets *is_doubtful if it may have. */
 static const char *why_untested(const struct cs_expects *expects, const struct cs_expect *it,
                                 bool *is_doubtful)
@@ -88,6 +106,9 @@ static const char *why_untested(const struct cs_expects *expects, const struct c
     const char *missing = missing_action(expects, it);
     if (missing != NULL) {
         return cs_arena_printf(arena, "%s did not take place", missing);
+    }
+    if (it->form == TARGET_OUTAGE && it->longest > 0 && misuses_configurator(expects->world)) {
+        return "this is not a way to use the Server Configurator that you can plan by";
     }
     if (had_failure(expects, it)) {
         return NULL;
@@ -165,7 +186,7 @@ static void review_target(const struct cs_expects *expects, struct cs_expect *it
         verdict->took = -1;
         verdict->sentence = cs_arena_printf(expects->world->arena, "the %s%s was not tested: %s",
                                             verdict->id, strchr(verdict->id, ',') ? "," : "", why);
-    } else if (it->blame.is_exempt && it->longest == 0 && verdict->verdict == CS_VERDICT_PASS) {
+    } else if (it->outage.is_exempt && it->longest == 0 && verdict->verdict == CS_VERDICT_PASS) {
         verdict->verdict = CS_VERDICT_NOT_EXERCISED;
         verdict->is_explained = true;
         verdict->took = -1;

@@ -306,7 +306,7 @@ static const char *undecided_text(const struct cs_expects *expects, const struct
                                "Set BackupInterval of the database",
                                it->record->object, it->verdict->expected);
     }
-    if (it->blame.is_unknown) {
+    if (it->is_overlap_unknown) {
         return cs_arena_printf(arena,
                                "failures overlap, and the trace has no blockers, so nothing shows "
                                "whether %s",
@@ -344,8 +344,9 @@ const char *cs_expect_sentence(const struct cs_expects *expects, const struct cs
                                length_of(expects, it->count, it->record->value), after(expects, it),
                                outage_wanted(expects, it));
     case TARGET_OUTAGE:
-        return cs_arena_printf(arena, "target missed: %s was unavailable for %s%s (target: %s)",
-                               who, length_of(expects, it->longest, it->record->value),
+        return cs_arena_printf(arena, "target missed: %s was unavailable%s for %s%s (target: %s)",
+                               who, it->cameras != nullptr ? " on some or all cameras" : "",
+                               length_of(expects, it->longest, it->record->value),
                                after_failure(expects, it), limit_of(expects, it));
     case TARGET_LOSS:
         return loss_sentence(expects, it);
@@ -360,11 +361,6 @@ const char *cs_expect_sentence(const struct cs_expects *expects, const struct cs
                                it->count == 0 ? "did not fail over" : "failed over ",
                                it->count == 0 ? "" : times(expects, it->count), after(expects, it),
                                times_wanted(expects, it));
-    case MISSED:
-        return cs_arena_printf(arena,
-                               "%s did not miss its target (expected: missed). If the weakness is "
-                               "gone, remove this expectation",
-                               who);
     case WITHIN:
         return late_text(expects, it);
     case AT:
@@ -379,6 +375,7 @@ const char *cs_expect_sentence(const struct cs_expects *expects, const struct cs
                    ? cs_arena_printf(arena, "%s does not exist", who)
                    : cs_arena_printf(arena, "%s has the verdict %s (expected: %s)", who,
                                      cs_expect_word(it->actual), wanted_text(expects, it));
+    case MISSED:
     case FORMS:
         break;
     }

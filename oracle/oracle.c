@@ -531,20 +531,31 @@ static void conclude(struct judge *judge)
     if (is_real) {
         cs_gaps_revise_expectations(judge->world->arena, result);
     }
-    bool failed = result->no_effect_count > 0;
-    bool undecided = cs_trace_is_imported(trace) && result->rules_undecided > 0;
-    for (size_t i = 0; i < result->rule_count; i++) {
-        failed |= result->rules[i].verdict == CS_VERDICT_FAIL && !result->rules[i].fail_expected;
-    }
     for (size_t i = 0; i < result->expectation_count; i++) {
-        failed |= result->expectations[i].verdict == CS_VERDICT_FAIL &&
-                  !result->expectations[i].fail_expected;
-        undecided |= result->expectations[i].verdict == CS_VERDICT_UNDECIDED;
+        result->expectations[i].of_run = result->expectations[i].verdict;
     }
+    result->worst_run = SIZE_MAX;
+    result->is_incomplete = cs_trace_is_imported(trace) && result->rules_undecided > 0;
     for (size_t i = 0; i < trace->count; i++) {
-        undecided |= cs_is_left_out_fault(&trace->records[i]);
+        result->is_incomplete |= cs_is_left_out_fault(&trace->records[i]);
     }
-    result->exit_status = failed ? 1 : undecided ? 4 : 0;
+    cs_judgement_conclude(result);
+}
+
+void cs_judgement_conclude(struct cs_judgement *judgement)
+{
+    bool failed = judgement->no_effect_count > 0;
+    bool undecided = judgement->is_incomplete;
+    for (size_t i = 0; i < judgement->rule_count; i++) {
+        const struct cs_rule_verdict *it = &judgement->rules[i];
+        failed |= it->verdict == CS_VERDICT_FAIL && !it->fail_expected;
+    }
+    for (size_t i = 0; i < judgement->expectation_count; i++) {
+        const struct cs_expect_verdict *it = &judgement->expectations[i];
+        failed |= it->verdict == CS_VERDICT_FAIL && !it->fail_expected;
+        undecided |= it->verdict == CS_VERDICT_UNDECIDED;
+    }
+    judgement->exit_status = failed ? 1 : undecided ? 4 : 0;
 }
 
 static void begin(struct judge *judge, struct cs_arena *arena, const struct cs_trace *trace)
@@ -653,7 +664,7 @@ void cs_oracle_require_targets(struct cs_judgement *judgement)
         if (judgement->expectations[i].verdict == CS_VERDICT_NOT_EXERCISED &&
             !judgement->expectations[i].tested) {
             judgement->expectations[i].verdict = CS_VERDICT_UNDECIDED;
-            judgement->exit_status = judgement->exit_status == 0 ? 4 : judgement->exit_status;
         }
     }
+    cs_judgement_conclude(judgement);
 }

@@ -42,11 +42,20 @@ struct cs_rule_verdict {
     const char *sentence; /* the first failure, or what is undecided; NULL when neither */
 };
 
-/* The verdict on one of the scenario's expectations. */
+/* How many repetitions of a run there were, and how many met and missed a target. */
+struct cs_target_runs {
+    size_t count, met, missed;
+};
+
+/* The verdict on one of the scenario's expectations. That on a target counts all repetitions
+ * (repetitions.h); the other members are of the run itself. */
 struct cs_expect_verdict {
     const struct cs_record *expect; /* its record in the trace */
     const char *id;
     enum cs_verdict verdict;        /* CS_VERDICT_NOT_EXERCISED: a target that was not tested */
+    enum cs_verdict of_run;         /* the same without the repetitions */
+    bool is_target;
+    struct cs_target_runs runs;     /* of a target; all 0 without repetitions */
     const char *expected;           /* what was required, as a clause; never NULL */
     const char *sentence;           /* expected and actual; NULL when it passed */
     uint64_t seq;                   /* the record that decided it; 0 = none */
@@ -55,6 +64,7 @@ struct cs_expect_verdict {
     /* Of a target: the longest outage that counts for it, or the most data that was lost at once,
      * in microseconds; CS_TIME_MAX: all data. */
     cs_time measured;
+    bool is_ongoing; /* an outage that counts for it lasts until the end of the run */
     bool fail_expected; /* a missed target that the scenario expects: it doesn't fail the run */
     bool tested; /* the run had a failure that it is for, and left none out */
     bool is_explained; /* undecided for a reason that `sentence` has: not merely a short run */
@@ -79,7 +89,12 @@ struct cs_judgement {
     struct cs_no_effect_finding *no_effects;
     size_t no_effect_count;
     uint32_t rules_passed, rules_failed, rules_not_exercised, rules_undecided;
+    bool is_incomplete; /* a fault was left out, or a real cluster's logs leave a rule undecided */
+    size_t worst_run;   /* the first repetition that misses the most targets; SIZE_MAX: none */
     int exit_status;
 };
+
+/* Sets `exit_status` from the verdicts. */
+void cs_judgement_conclude(struct cs_judgement *judgement);
 
 #endif

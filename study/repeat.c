@@ -9,6 +9,21 @@ uint64_t cs_runs_default(uint64_t records)
     return runs < CS_RUNS_FEW ? 0 : runs > CS_RUNS_DEFAULT ? CS_RUNS_DEFAULT : runs;
 }
 
+bool cs_has_target(const struct cs_judgement *judgement)
+{
+    bool has = false;
+    for (size_t i = 0; i < judgement->expectation_count; i++) {
+        has = has || judgement->expectations[i].is_target;
+    }
+    return has;
+}
+
+uint64_t cs_runs_usual(const struct cs_trace *trace, const struct cs_judgement *judgement)
+{
+    return cs_has_target(judgement) ? CS_RUNS_DEFAULT
+                                    : cs_runs_default(cs_replication_records(trace));
+}
+
 struct repeater {
     const struct cs_repetition *repetition;
     struct cs_replications replications;
@@ -16,6 +31,7 @@ struct repeater {
      * has the one at its number modulo that to itself. */
     struct cs_oracle **oracles;
     size_t window;
+    struct cs_repeated *repeated; /* NULL: no target is judged */
 };
 
 /* The trace is freed at once: in the job's arena it would stay until its turn to be taken. */
@@ -32,7 +48,12 @@ static const void *run_one(void *context, size_t job, struct cs_arena *results)
     struct cs_oracle **oracle = &repeater->oracles[job % repeater->window];
     *oracle = *oracle == NULL ? cs_oracle_new(repeater->replications.head) : *oracle;
     const struct cs_judgement *judgement = cs_oracle_judge_rest(*oracle, trace);
-    repetition->take(repetition->context, job, cs_story_new(arena, trace), judgement);
+    if (repeater->repeated != nullptr) {
+        cs_repeated_take(repeater->repeated, job, judgement);
+    }
+    if (repetition->take != nullptr) {
+        repetition->take(repetition->context, job, cs_story_new(arena, trace), judgement);
+    }
     cs_arena_free(arena);
     return NULL;
 }
@@ -46,9 +67,16 @@ struct cs_batch_end cs_repeat(const struct cs_workers *workers,
         .replications = cs_replications_of(arena, repetition->scenario, repetition->options),
         .window = workers->window(workers, repetition->count, false)};
     repeater.oracles = CS_NEW_ARRAY(arena, struct cs_oracle *, repeater.window);
+    if (repetition->first != nullptr && cs_has_target(repetition->first)) {
+        repeater.repeated = cs_repeated_new(arena, repetition->first, repetition->count);
+    }
     const struct cs_batch batch = {
         .count = repetition->count, .unit = "runs", .run = run_one, .context = &repeater};
     const struct cs_batch_end end = cs_batch_run(workers, &batch);
+    if (repeater.repeated != nullptr && end.taken >= CS_RUNS_LEAST) {
+        cs_oracle_judge_repetitions(repetition->arena, repetition->first, repeater.repeated,
+                                    end.taken);
+    }
     for (size_t i = 0; i < repeater.window; i++) {
         cs_oracle_free(repeater.oracles[i]);
     }

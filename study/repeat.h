@@ -4,6 +4,7 @@
 
 #include "models/run.h"
 #include "oracle/oracle.h"
+#include "oracle/repetitions.h"
 #include "reports/language/outcome/story.h"
 #include "study/batch.h"
 
@@ -21,16 +22,26 @@ enum {
  * CS_RUNS_DEFAULT. */
 uint64_t cs_runs_default(uint64_t records);
 
+/* The same, but CS_RUNS_DEFAULT if the run has a target: its verdict rests on all of them. */
+uint64_t cs_runs_usual(const struct cs_trace *trace, const struct cs_judgement *judgement);
+
+/* Whether the run has a target for an outage or for data loss. */
+bool cs_has_target(const struct cs_judgement *judgement);
+
 struct cs_repetition {
     const struct cs_scenario *scenario;
     struct cs_run_options options; /* but for the replication and the sink */
     size_t count;
     bool varies_seed; /* the runs are replication 0 of the seeds from that of `options` on */
     /* Takes a judged run, on any thread and at the same time as others. The story and the
-     * judgement live until it returns. */
+     * judgement live until it returns. May be NULL. */
     void (*take)(void *context, size_t replication, const struct cs_story *story,
                  const struct cs_judgement *judgement);
     void *context;
+    /* The judgement of the run that is repeated, and the arena of its texts. The repetitions decide
+     * its targets (oracle/repetitions.h). May be NULL. */
+    struct cs_judgement *first;
+    struct cs_arena *arena;
 };
 
 /* Makes the replications 0 … count - 1. After an interruption, only the first `taken` count. */

@@ -6,12 +6,11 @@
 #include "cli/outputs.h"
 #include "cli/paths.h"
 #include "cli/report.h"
-#include "cli/require_targets.h"
+#include "cli/target_status.h"
 #include "cli/warnings.h"
 #include "reports/campaigns/sizing_report.h"
 #include "reports/formats/format.h"
 #include "study/advice/advice.h"
-#include "study/years/rare_misses.h"
 
 static const char *trace_of(const struct cs_args *args, uint64_t rank)
 {
@@ -75,6 +74,7 @@ static int write_reports(const struct cs_args *args, const struct cs_sizing *siz
 
 int cs_status_of_years(const struct cs_sizing *sizing, bool interrupted, bool agree)
 {
+    interrupted = interrupted || (sizing != NULL && sizing->lacks_verdicts);
     if (interrupted || sizing == NULL) {
         return interrupted ? CS_EXIT_INTERRUPTED : CS_EXIT_HELD;
     }
@@ -114,14 +114,12 @@ int cs_years_report(const struct cs_args *args, const struct cs_args *asked,
     if (years->is_foreign && sizing->partial) {
         status = cs_worse(status, CS_EXIT_UNDECIDED);
     }
-    status = cs_worse(status, cs_require_status(args, sizing, NULL));
+    status = cs_worse(status, cs_status_of_targets(args, sizing, NULL));
     sizing->command = cs_years_command(asked, args->arena);
     status = cs_worse(status, write_worst(args, years, sizing));
     const struct cs_advice_list *advice = NULL;
-    if (!years->interrupted && !years->is_foreign && cs_source_is_regular(source) &&
-        (!cs_rare_misses_explain(source, CS_NO_CHANGES, years->scenario, &years->plan->workers,
-                                 sizing) ||
-         (cs_years_wants_advice(args) && !cs_advise_years(source, years, sizing, &advice)))) {
+    if (status != CS_EXIT_INTERRUPTED && !years->is_foreign && cs_source_is_regular(source) &&
+        cs_years_wants_advice(args) && !cs_advise_years(source, years, sizing, &advice)) {
         status = CS_EXIT_INTERRUPTED;
     }
     if (cs_args_has(args, "json")) {

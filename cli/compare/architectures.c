@@ -6,8 +6,8 @@
 #include "cli/campaign/options.h"
 #include "cli/outputs.h"
 #include "cli/paths.h"
-#include "cli/require_targets.h"
 #include "cli/system/os.h"
+#include "cli/target_status.h"
 #include "cli/warnings.h"
 #include "reports/campaigns/architectures/words.h"
 #include "study/architectures/build.h"
@@ -63,7 +63,7 @@ static int check_design(const struct cs_args *args, const struct cs_plan_of_year
                               "--template xprotect");
     }
     if (!cs_service_is_known(args, plan, scenario) ||
-        !cs_require_campaign_targets(args, scenario)) {
+        !cs_require_any_target(args, scenario->design)) {
         return CS_EXIT_USAGE;
     }
     bool can_fail = false;
@@ -180,7 +180,8 @@ int cs_architectures_status(const struct cs_args *args,
             const char *target = cs_arena_printf(
                 args->arena, "target of %s (%s) in %s", all->subjects[all->goals[g].subject].name,
                 all->goals[g].text, comparison->labels[way->index]);
-            status = cs_worse(status, cs_require_target(args, target, way->standings[g].result));
+            status = cs_worse(status,
+                              cs_status_of_target(args, target, cs_verdict_on(&way->standings[g])));
         }
     }
     return status;

@@ -581,45 +581,6 @@ static const char *targets_json(struct cs_arena *arena, const struct cs_target_p
     return cs_text_keep(arena, &out);
 }
 
-static bool has_part(const struct cs_target_part *parts, size_t count, struct cs_target_part part)
-{
-    bool has = false;
-    for (const struct cs_target_part *it = parts; it < parts + count; it++) {
-        has |= cs_same_name(it->service, part.service) &&
-               (strcmp(it->member, part.member) == 0 || strcmp(it->member, "LongestOutage") == 0);
-    }
-    return has;
-}
-
-/* Whether it is a limit for outages that recording can be tested for, and can meet. */
-static bool suits_recording(const struct cs_first *first, const char *member)
-{
-    if (strcmp(member, "Site") == 0 || strcmp(member, "LongestOutage") == 0) {
-        return !first->local_cameras;
-    }
-    return strcmp(member, "Network") == 0
-               ? first->cameras
-               : strcmp(member, "Availability") != 0 && !cs_caseless_begins(member, "DataLoss");
-}
-
-/* A limit for live and playback counts only the loss of all video. For it to cover every camera,
- * a new design gives it to recording, too. Returns the new count. */
-static size_t cover_all_cameras(const struct cs_first *first, struct cs_target_part *parts,
-                                size_t given)
-{
-    size_t count = given;
-    for (size_t i = 0; !first->scenario && (first->recorders > 1 || first->has_table) && i < given;
-         i++) {
-        const struct cs_target_part part = {cs_client_types[CS_CLIENT_RECORDING].name,
-                                            parts[i].member, parts[i].limit};
-        if (cs_same_name(parts[i].service, cs_client_types[CS_CLIENT_VIDEO].name) &&
-            suits_recording(first, part.member) && !has_part(parts, given, part)) {
-            parts[count++] = part;
-        }
-    }
-    return count;
-}
-
 /* Later targets replace earlier ones, so those for one recording server go to the end. Returns how
  * many others there are. */
 static size_t put_exceptions_last(struct cs_target_part *parts, size_t count)
@@ -645,8 +606,7 @@ static const char *take_targets(struct cs_arena *arena, struct cs_first *first, 
         return NULL;
     }
     const char *main = cs_first_service(first);
-    struct cs_target_part *parts = CS_NEW_ARRAY(arena, struct cs_target_part,
-                                                2 * strlen(answer) + 2);
+    struct cs_target_part *parts = CS_NEW_ARRAY(arena, struct cs_target_part, strlen(answer) + 2);
     size_t n = 0;
     for (const char *at = answer; *at != '\0'; at += *at == ';') {
         size_t length = strcspn(at, ";");
@@ -660,7 +620,6 @@ static const char *take_targets(struct cs_arena *arena, struct cs_first *first, 
     if (n == 0) {
         return "expected a target, such as 5m or Log in=5m";
     }
-    n = cover_all_cameras(first, parts, n);
     const size_t general = put_exceptions_last(parts, n);
     first->targets = targets_json(arena, parts, first->has_table ? general : n);
     first->table_targets = first->has_table && general < n ? targets_json(arena, parts, n) : NULL;

@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "cli/paths.h"
-#include "cli/require_targets.h"
 #include "cli/run/faults.h"
 #include "cli/system/pool.h"
+#include "cli/target_status.h"
 #include "models/actions/hazards.h"
 #include "scenarios/src/reader/scenario.h"
 #include "study/repeat.h"

@@ -10,9 +10,8 @@ static void take_run(void *spread, size_t replication, const struct cs_story *st
     cs_spread_take(spread, replication, &report);
 }
 
-struct cs_batch_end cs_run_repeat(const struct cs_first_run *run,
-                                  const struct cs_judgement *judgement, size_t count,
-                                  const struct cs_spread **spread)
+struct cs_batch_end cs_run_repeat(const struct cs_first_run *run, struct cs_judgement *judgement,
+                                  size_t count, const struct cs_spread **spread)
 {
     struct cs_arena *arena = run->trace->arena;
     const struct cs_report own = cs_report_make(cs_story_new(arena, run->trace), judgement, NULL,
@@ -23,7 +22,9 @@ struct cs_batch_end cs_run_repeat(const struct cs_first_run *run,
                                              .options = run->options,
                                              .count = count,
                                              .take = take_run,
-                                             .context = made};
+                                             .context = made,
+                                             .first = judgement,
+                                             .arena = arena};
     const struct cs_batch_end end = cs_repeat(&workers, &repetition);
     *spread = NULL;
     if (end.taken >= CS_RUNS_LEAST) {

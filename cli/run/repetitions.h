@@ -6,10 +6,10 @@
 #include "reports/document/spread.h"
 #include "study/batch.h"
 
-/* Makes `count` runs, at least CS_RUNS_LEAST. *spread is the trace's arena's. After Ctrl-C it is of
- * the runs that were made, and NULL if those are too few. */
-struct cs_batch_end cs_run_repeat(const struct cs_first_run *run,
-                                  const struct cs_judgement *judgement, size_t count,
-                                  const struct cs_spread **spread);
+/* Makes `count` runs, at least CS_RUNS_LEAST, which decide the targets of the judgement. *spread is
+ * the trace's arena's. After Ctrl-C it is of the runs that were made, and NULL if those are too
+ * few. */
+struct cs_batch_end cs_run_repeat(const struct cs_first_run *run, struct cs_judgement *judgement,
+                                  size_t count, const struct cs_spread **spread);
 
 #endif

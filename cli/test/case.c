@@ -15,6 +15,7 @@
 #include "scenarios/src/reader/file.h"
 #include "scenarios/src/reader/json.h"
 #include "sim/kernel/kernel.h"
+#include "study/repeat.h"
 
 enum { CAUSES = 8, LINE = 4096 };
 
@@ -187,8 +188,9 @@ static void repeat(struct cs_running *run)
 static bool is_repair(const struct cs_running *run, const struct cs_record *root)
 {
     return root->kind == CS_KIND_REPAIR ||
-           (root->kind == CS_KIND_ACTION && root < run->story->end &&
-            root[1].kind == CS_KIND_REPAIR);
+           (root->kind == CS_KIND_ACTION &&
+            (cs_is_repair(root->what) ||
+             (root < run->story->end && root[1].kind == CS_KIND_REPAIR)));
 }
 
 /* "Cluster1 loses power (00:10:00)"; NULL: the failure was only noticed at a repair. */
@@ -241,10 +243,11 @@ static void judge_expectation(struct cs_running *run, const struct cs_expect_ver
                                                      verdict->sentence == NULL ? verdict->expected
                                                                                : verdict->sentence);
     problem->id = verdict->id;
+    problem->counts_runs = verdict->verdict != verdict->of_run;
     if (place < (size_t)scenario->n_expectations) {
         problem->line = scenario->expectations[place].line;
     }
-    if (!undecided) {
+    if (verdict->of_run == CS_VERDICT_FAIL) {
         cs_case_add_causes(run, problem, cs_explain_decisive(run->story, verdict));
     }
 }
@@ -299,9 +302,50 @@ static bool is_untested(const struct cs_judgement *judgement)
     return count > 0 && count == judgement->expectation_count;
 }
 
+/* Targets are judged on the repetitions that `run` makes. With --seeds, the first run makes those
+ * of the scenario's own seed, and the others can only add misses. */
+static const struct cs_judgement *judgement_of(const struct cs_running *run)
+{
+    struct cs_judgement *judgement = cs_oracle_judge(run->arena, run->trace);
+    const bool has_seeds = run->rules->seeds > 0 && run->planned->has_seed;
+    if (has_seeds && run->planned->seed > 1) {
+        cs_oracle_allow_met_targets(judgement);
+    } else if (cs_has_target(judgement)) {
+        const struct cs_repetition repetition = {
+            .scenario = run->scenario,
+            .options = {.seed = has_seeds ? run->scenario->seed : run->result->seed,
+                        .until = run->scenario->until,
+                        .event_limit = run->rules->max_events},
+            .count = CS_RUNS_DEFAULT,
+            .first = judgement,
+            .arena = run->arena};
+        (void)cs_repeat(&cs_serial_workers, &repetition);
+    }
+    return judgement;
+}
+
+static void list_targets(struct cs_running *run, const struct cs_judgement *judgement)
+{
+    struct cs_case_target *targets = CS_NEW_ARRAY(run->arena, struct cs_case_target,
+                                                  judgement->expectation_count + 1);
+    const char *design = run->scenario->design->file;
+    const char *file = cs_path_settle(run->arena, design != NULL ? design : run->planned->file);
+    run->result->targets = targets;
+    for (size_t i = 0; i < judgement->expectation_count; i++) {
+        const struct cs_expect_verdict *it = &judgement->expectations[i];
+        if (it->is_target) {
+            targets[run->result->n_targets++] = (struct cs_case_target){
+                cs_arena_printf(run->arena, "%s (%s)", it->expected, file), it->tested};
+        }
+    }
+}
+
 static void judge(struct cs_running *run)
 {
-    const struct cs_judgement *judgement = cs_oracle_judge(run->arena, run->trace);
+    const struct cs_judgement *judgement = judgement_of(run);
+    if (run->rules->require_targets) {
+        list_targets(run, judgement);
+    }
     struct cs_expected *expected = CS_NEW_ARRAY(run->arena, struct cs_expected,
                                                 judgement->expectation_count + 1);
     bool untested = is_untested(judgement);
@@ -624,6 +668,13 @@ void cs_case_keep(struct cs_arena *arena, struct cs_suite_case *result)
         warnings[i] = cs_arena_strdup(arena, result->warnings[i]);
     }
     result->warnings = warnings;
+    struct cs_case_target *targets = CS_NEW_ARRAY(arena, struct cs_case_target,
+                                                  result->n_targets + 1);
+    for (size_t i = 0; i < result->n_targets; i++) {
+        targets[i] = (struct cs_case_target){cs_arena_strdup(arena, result->targets[i].text),
+                                             result->targets[i].is_tested};
+    }
+    result->targets = targets;
     result->golden_file = cs_arena_strdup(arena, result->golden_file);
     result->golden_diff = cs_arena_strdup(arena, result->golden_diff);
     result->title = cs_arena_strdup(arena, result->title);

@@ -17,9 +17,10 @@ struct cs_case_rules {
     uint64_t seeds;  /* runs of each test case with the random seeds 1, 2, 3 …; 0: one, its own */
     uint64_t repeat; /* runs of each test case; their traces must be equal */
     bool update;     /* write golden files that are missing or differ, instead of failing */
-    bool require_golden; /* a test case without a golden file fails */
-    bool strict;         /* a test case with a warning fails */
-    const char *options; /* these options as on the command line, each after a blank */
+    bool require_golden;  /* a test case without a golden file fails */
+    bool require_targets; /* results list their targets */
+    bool strict;          /* a test case with a warning fails */
+    const char *options;  /* these options as on the command line, each after a blank */
 };
 
 /* How the scenario of a test case is read. */

@@ -4,12 +4,10 @@
 #include "cli/run/repetitions.h"
 #include "cli/workers.h"
 #include "oracle/oracle.h"
-#include "reports/document/targets.h"
 #include "reports/suite/report/report.h"
 #include "study/advice/advice.h"
 #include "study/control_room.h"
 #include "study/repeat.h"
-#include "study/replications.h"
 
 struct maker {
     const struct cs_report_wish *wish;
@@ -78,9 +76,9 @@ static bool add_test(const struct maker *maker, size_t place)
     for (int i = 0; i < run->scenario->design->n_targets; i++) {
         test->has_availability_target |= run->scenario->design->targets[i].availability > 0;
     }
-    const struct cs_judgement *judgement = cs_oracle_judge(arena, run->trace);
+    struct cs_judgement *judgement = cs_oracle_judge(arena, run->trace);
     const struct cs_report own = cs_report_of_run(run->trace, &maker->wish->cover, judgement, "");
-    const size_t count = (size_t)cs_runs_default(cs_replication_records(run->trace));
+    const size_t count = (size_t)cs_runs_usual(run->trace, judgement);
     test->run = CS_NEW(arena, struct cs_report);
     *test->run = cs_report_to_send(&own);
     return count < CS_RUNS_LEAST ||
@@ -92,10 +90,9 @@ static bool advise(const struct maker *maker, const struct cs_reported_test *tes
 {
     const struct cs_first_run *run = &maker->runs[test - maker->tests];
     const struct cs_workers workers = cs_pool_workers(maker->done->threads);
-    const struct cs_advised_run advised = {
-        run->source,          run->scenario,
-        run->options,         run->trace,
-        test->run->judgement, cs_targets_worst_run(test->run->spread, test->run->judgement)};
+    const struct cs_advised_run advised = {run->source,          run->scenario,
+                                           run->options,         run->trace,
+                                           test->run->judgement, test->run->judgement->worst_run};
     test->run->control_rooms = cs_control_rooms_try(run->trace->arena, run->scenario, run->options,
                                                     run->trace);
     return cs_advise_run(&advised, &workers, &test->run->advice);

@@ -5,6 +5,7 @@
 
 #include "cli/outputs.h"
 #include "cli/paths.h"
+#include "cli/target_status.h"
 #include "cli/warnings.h"
 #include "cli/workers.h"
 #include "reports/language/folders.h"
@@ -143,7 +144,7 @@ static bool advise(const struct cs_weak_output *output, const struct cs_analysis
 
 static int exit_status(const struct cs_args *args, const struct cs_weak_points *points)
 {
-    bool fails = points->verdict == CS_TARGET_MISSED;
+    bool fails = false;
     for (size_t i = 0; cs_args_has(args, "fail-on-new") && i < points->n_findings; i++) {
         fails = fails || points->findings[i].is_new || points->findings[i].is_worse;
     }
@@ -151,11 +152,15 @@ static int exit_status(const struct cs_args *args, const struct cs_weak_points *
         cs_say("--strict: there are warnings");
         fails = true;
     }
-    size_t untested = cs_args_has(args, "require-targets") ? points->n_untested : 0;
-    for (size_t i = 0; i < untested; i++) {
-        cs_say("--require-targets: a target is not tested: %s", points->untested[i]);
+    int status = fails ? CS_EXIT_FAILED : CS_EXIT_HELD;
+    if (points->verdict != CS_TARGET_NONE) {
+        status = cs_worse(status, cs_status_of_target(args, "target", points->verdict));
     }
-    return fails ? CS_EXIT_FAILED : untested > 0 ? CS_EXIT_UNDECIDED : CS_EXIT_HELD;
+    for (size_t i = 0; i < points->n_untested; i++) {
+        const char *target = cs_arena_printf(args->arena, "target for %s", points->untested[i]);
+        status = cs_worse(status, cs_status_of_target(args, target, CS_TARGET_NONE));
+    }
+    return status;
 }
 
 /* Documents and pictures go to people who don't know our folders. */

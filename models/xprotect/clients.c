@@ -396,6 +396,19 @@ const char *cs_client_missing(const struct cs_world *w, int client, const char *
     return texts[missing_for(w, client, where)];
 }
 
+bool cs_cameras_lack_video(const struct cs_world *w, int client, int recorder)
+{
+    const int from = cs_copy_machine(w, w->first_copy[w->clients[client].component]);
+    const int end = recorder == CS_NONE ? w->design->n_components : recorder + 1;
+    bool lacks = w->client_runs[client].lacks != NOTHING;
+    for (int i = recorder == CS_NONE ? 0 : recorder; !lacks && i < end; i++) {
+        int machine = CS_NONE;
+        lacks = w->design->components[i].type == CS_C_RECORDING_SERVER &&
+                find_video(w, i, from, &machine) != NOTHING;
+    }
+    return lacks;
+}
+
 /* Whether the component's cameras are recorded, but on a machine that `from` doesn't reach. */
 static bool is_unreached(const struct cs_world *w, int component, int from)
 {
@@ -481,7 +494,7 @@ static void look_at_clients(struct cs_world *w, unsigned news, int first, int en
         }
         cs_because(&w->kernel, cause);
         bool changed = look_at_client(w, i);
-        if (w->clients[i].type == CS_CLIENT_VIDEO && !w->outages_only) {
+        if (w->clients[i].type == CS_CLIENT_VIDEO && (!w->outages_only || w->watches_cameras)) {
             cs_because(&w->kernel, cause);
             look_at_reach(w, i, all || changed || w->g->stale < 0 ? CS_NONE : w->g->stale);
         }

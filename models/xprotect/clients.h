@@ -23,4 +23,8 @@ bool cs_component_serves(const struct cs_world *w, int component);
  * address has a service of its own that shows this. */
 void cs_clients_note_addresses(struct cs_world *w);
 
+/* Whether the operator of a live video client sees nothing of the recording server's cameras; with
+ * CS_NONE, of those of any recording server. `recorder` is a component. */
+bool cs_cameras_lack_video(const struct cs_world *w, int client, int recorder);
+
 #endif

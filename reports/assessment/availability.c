@@ -144,11 +144,14 @@ static void add_causes(const struct cs_assessment_layout *layout, size_t subject
     }
 }
 
-static bool has_video(const struct cs_sizing *sizing)
+/* With a target, its figures are those of one camera. */
+static bool has_video_without_target(const struct cs_sizing *sizing)
 {
     bool has = false;
     for (size_t i = 0; i < sizing->n_services; i++) {
-        has = has || cs_service_class_of(sizing->services[i].subject) == CS_SERVICE_VIDEO;
+        const struct cs_sizing_service *it = &sizing->services[i];
+        has = has || (cs_service_class_of(it->subject) == CS_SERVICE_VIDEO &&
+                      it->target.availability == 0.0 && !cs_has_limits(&it->target));
     }
     return has;
 }
@@ -161,7 +164,7 @@ void cs_assessment_add_availability(const struct cs_assessment_layout *layout)
     cs_summary_section(document, "availability", cs_doc_fixed(document, CS_T_AVAILABILITY),
                        cs_say_unit(document, &summary->assessment->before.sizing, 1));
     add_services(layout);
-    if (has_video(summary->assessment->before.sizing)) {
+    if (has_video_without_target(summary->assessment->before.sizing)) {
         cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_ASSESS_VIDEO_IS));
     }
     for (size_t s = 0; s < summary->assessment->n_subjects; s++) {

@@ -7,17 +7,15 @@ enum { MOST_ROWS = 5 };
 /* Higher is worse. */
 static int gravity(enum cs_target_result result)
 {
-    static const int ranks[CS_TARGET_RESULTS] = {[CS_TARGET_NONE] = 1,
-                                                 [CS_TARGET_UNCERTAIN] = 2,
-                                                 [CS_TARGET_UNDECIDED] = 2,
-                                                 [CS_TARGET_MISSED] = 3};
+    static const int ranks[CS_TARGET_RESULTS] = {
+        [CS_TARGET_NONE] = 1, [CS_TARGET_UNDECIDED] = 2, [CS_TARGET_MISSED] = 3};
     return ranks[result];
 }
 
-enum cs_ink cs_goal_ink(enum cs_target_result result, const struct cs_single_standing *singles)
+enum cs_ink cs_goal_ink(enum cs_target_result result)
 {
     static const enum cs_ink inks[] = {CS_INK_GOOD, CS_INK_FAINT, CS_INK_DOUBT, CS_INK_BAD};
-    return singles->dark_servers > 0 ? CS_INK_DOUBT : inks[gravity(result)];
+    return inks[gravity(result)];
 }
 
 size_t cs_count_goals(const struct cs_assessment *assessment,
@@ -51,7 +49,7 @@ bool cs_is_loss_unknown(const struct cs_goal_row *row, int side)
 
 static int gravity_of(const struct cs_goal_standing *standing)
 {
-    return gravity(cs_is_probably_missed(standing) ? CS_TARGET_UNCERTAIN : standing->result);
+    return gravity(cs_verdict_on(standing));
 }
 
 /* Lower comes first. */
@@ -89,8 +87,7 @@ const char *cs_say_result(const struct cs_document *words, enum cs_target_result
 {
     static const enum cs_fixed_text texts[] = {CS_T_MET, CS_T_NOT_TESTED, CS_T_TARGET_OPEN,
                                                CS_T_MISSED};
-    const char *text = cs_doc_fixed(words, result == CS_TARGET_UNCERTAIN ? CS_T_FRONT_IS_MET_IF
-                                                                         : texts[gravity(result)]);
+    const char *text = cs_doc_fixed(words, texts[gravity(result)]);
     return result == CS_TARGET_NONE || value == NULL
                ? text
                : CS_SAID(words, CS_T_ASSESS_RESULT, {"result", text}, {"value", value});
@@ -124,21 +121,18 @@ static struct cs_goal_row row_of(const struct cs_assessment_summary *summary, si
         row.standings[side] = standing;
         row.values[side] = is_yearly ? cs_say_downtime(words, &standing->value)
                                      : cs_say_worst(words, goal, &standing->all);
-        if (goal->kind == CS_GOAL_OUTAGE && standing->all.value == 0 &&
-            cs_service_class_of(summary->assessment->subjects[goal->subject].services[0]) ==
-                CS_SERVICE_VIDEO) {
-            row.values[side] = cs_doc_fixed(words, CS_T_WEAK_NEVER_ALL_VIDEO);
-        }
         bool is_uncertain = is_yearly && standing->result == CS_TARGET_MET &&
-                            subject->services[side]->target.result == CS_TARGET_UNCERTAIN;
+                            subject->services[side]->target.is_uncertain;
         row.results[side] =
             cs_is_probably_missed(standing)
                 ? CS_SAID(
                       words, CS_T_ASSESS_RESULT_UNLIKELY, {"value", row.values[side]},
                       {"cases", cs_say_cases(words, summary->designs[side]->chances.each[place])})
+            : is_uncertain ? CS_SAID(words, CS_T_ASSESS_RESULT,
+                                     {"result", cs_doc_fixed(words, CS_T_FRONT_IS_MET_IF)},
+                                     {"value", row.values[side]})
             : is_yearly
-                ? cs_say_result(words, is_uncertain ? CS_TARGET_UNCERTAIN : standing->result,
-                                row.values[side])
+                ? cs_say_result(words, standing->result, row.values[side])
                 : cs_say_single_result(words, &standing->all,
                                        cs_is_loss_unknown(&row, side) ? NULL : row.values[side]);
     }

@@ -132,8 +132,9 @@ static void put_goal_rows(struct cs_text *out, const struct cs_assessment_summar
         cs_json_text(out, "target", row->target);
         cs_json_text(out, "before", row->results[CS_BEFORE]);
         cs_json_text(out, "after", row->results[CS_AFTER]);
-        cs_json_text(out, "beforeResult", cs_target_words[row->standings[CS_BEFORE]->result]);
-        cs_json_text(out, "afterResult", cs_target_words[row->standings[CS_AFTER]->result]);
+        cs_json_text(out, "beforeResult",
+                     cs_target_words[cs_verdict_on(row->standings[CS_BEFORE])]);
+        cs_json_text(out, "afterResult", cs_target_words[cs_verdict_on(row->standings[CS_AFTER])]);
         size_t goal = (size_t)(row->goal - summary->assessment->goals);
         cs_json_count(out, "worstBefore", worst_service(summary, goal, CS_BEFORE));
         cs_json_count(out, "worstAfter", worst_service(summary, goal, CS_AFTER));
@@ -344,7 +345,6 @@ static void put_types(struct cs_text *out, const struct cs_goal *goal,
             cs_json_integer(out, "value_us", it->value);
             cs_json_flag(out, "ongoing", it->lasts);
             cs_json_flag(out, "narrow", it->is_narrow);
-            cs_json_count(out, "serversWithoutVideo", it->dark_servers);
             cs_json_tasks(out, it->tasks);
             cs_json_count(out, "failuresMissed", it->n_missed_by);
             put_number(out, "missesPerYear", it->misses);
@@ -357,7 +357,10 @@ static void put_types(struct cs_text *out, const struct cs_goal *goal,
 /* Its members, without the braces. */
 static void put_standing(struct cs_text *out, const struct cs_goal_standing *standing)
 {
-    cs_json_text(out, "result", cs_target_words[standing->result]);
+    cs_json_text(out, "result", cs_target_words[cs_verdict_on(standing)]);
+    if (cs_is_probably_missed(standing)) {
+        cs_json_flag(out, "probablyMissed", true);
+    }
     put_estimate(out, "value_us", &standing->value);
     cs_json_flag(out, "ongoing", standing->all.lasts);
     put_list(out, "missedBy", standing->missed_by, standing->n_missed_by);
@@ -553,7 +556,12 @@ void cs_assessment_json(struct cs_text *out, const struct cs_assessment_report *
     cs_json_text(out, "file", assessment->file);
     cs_json_text(out, "replay", report->command);
     cs_json_text(out, "title", assessment->title);
-    cs_json_text(out, "verdict", verdicts[assessment->verdict]);
+    const bool is_unlikely = assessment->verdict == CS_ASSESS_MET &&
+                             cs_count_likely_met(assessment->before.combination->standings,
+                                                 assessment->n_goals) <
+                                 cs_count_standings(assessment->before.combination->standings,
+                                                    assessment->n_goals, CS_TARGET_MET);
+    cs_json_text(out, "verdict", verdicts[is_unlikely ? CS_ASSESS_UNDECIDED : assessment->verdict]);
     cs_json_text(out, "service", assessment->subjects[assessment->lead].id);
     put_summary(out, summary);
     put_subjects(out, summary);

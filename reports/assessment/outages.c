@@ -88,8 +88,7 @@ void cs_select_types(const struct cs_assessment_summary *summary, struct cs_goal
         for (int side = 0; side < CS_BOTH; side++) {
             const struct cs_single_standing *it = &row->standings[side]->after[type.type];
             exists = exists || it->n_failures > 0;
-            type.has_outage = type.has_outage || it->value > 0 || it->dark_servers > 0 ||
-                              it->result == CS_TARGET_NONE;
+            type.has_outage = type.has_outage || it->value > 0 || it->result == CS_TARGET_NONE;
             type.texts[side] = cs_say_single_result(words, it, say_outcome(summary, row->goal, it));
         }
         row->types[row->n_types] = type;

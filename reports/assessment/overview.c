@@ -33,8 +33,7 @@ static void add_targets(const struct cs_assessment_layout *layout)
         for (int side = 0; side < sides; side++) {
             const struct cs_goal_standing *it = row->standings[side];
             cs_doc_add(document, cs_say_overall(layout->summary, row, side),
-                       cs_is_probably_missed(it) ? CS_INK_DOUBT : cs_goal_ink(it->result, &it->all),
-                       0);
+                       cs_goal_ink(cs_verdict_on(it)), 0);
         }
     }
     cs_tell_optional(document, CS_INK_FAINT, document->is_screen ? rows->left_out : NULL);

@@ -154,7 +154,7 @@ const char *cs_say_result(const struct cs_document *words, enum cs_target_result
 const char *cs_say_single_result(const struct cs_document *words,
                                  const struct cs_single_standing *standing, const char *value);
 
-enum cs_ink cs_goal_ink(enum cs_target_result result, const struct cs_single_standing *singles);
+enum cs_ink cs_goal_ink(enum cs_target_result result);
 
 /* ---- outages.c: limits for outages and data loss ---- */
 

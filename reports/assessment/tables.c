@@ -83,9 +83,7 @@ static void add_type_row(const struct cs_assessment_layout *layout, const struct
     cs_tell_cell(layout->document, label);
     for (int side = 0; side < cs_assessment_sides(layout); side++) {
         cs_doc_add(layout->document, type->texts[side],
-                   cs_goal_ink(row->standings[side]->after[type->type].result,
-                               &row->standings[side]->after[type->type]),
-                   0);
+                   cs_goal_ink(row->standings[side]->after[type->type].result), 0);
     }
 }
 

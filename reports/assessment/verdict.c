@@ -229,9 +229,6 @@ static const char *say_outlook(const struct cs_assessment_summary *summary)
 {
     const struct cs_assessment *assessment = summary->assessment;
     const struct cs_document *words = summary->words;
-    if (cs_leaves_cameras_dark(assessment->after.combination->standings, assessment->n_goals)) {
-        return cs_doc_fixed(words, CS_T_WEAK_SOME_DARK);
-    }
     if (assessment->verdict == CS_ASSESS_UNDECIDED &&
         cs_count_goals(assessment, assessment->after.combination, CS_TARGET_UNDECIDED) > 0) {
         return cs_doc_fixed(words, cs_is_loss_unknown(summary->goals.list, CS_AFTER)

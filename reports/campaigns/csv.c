@@ -111,13 +111,13 @@ static void put_target(struct cs_text *out, const struct cs_sizing_service *serv
 {
     const struct cs_sizing_target *target = &service->target;
     bool has = target->result != CS_TARGET_NONE;
-    bool limited = target->limits_outages;
+    bool limited = cs_limits_outages(target);
     put_real(out, has ? target->availability : NAN);
     cs_csv_text(out, has ? cs_target_words[target->result] : "");
     put_real(out, target->longest_us > 0 ? SECONDS((double)target->longest_us) : NAN);
-    put_real(out, limited ? target->longer * service->outages.value : NAN);
+    put_real(out, limited ? target->longer : NAN);
     put_real(out, target->data_us > 0 ? SECONDS((double)target->data_us) : NAN);
-    put_real(out, target->data_us > 0 ? target->losses : NAN);
+    put_real(out, target->data_us > 0 ? target->limits[CS_LIMIT_OF_DATA].exceeded : NAN);
 }
 
 static void put_services(struct cs_text *out, const struct member *member)

@@ -271,7 +271,7 @@ static void put_limits_after(struct cs_text *out, const struct cs_sizing_target 
 static const char *say_result(const struct cs_sizing_service *service,
                               enum cs_sizing_target_kind kind)
 {
-    return cs_target_words[cs_result_of_target(service, kind)];
+    return cs_target_word(cs_result_of_target(service, kind));
 }
 
 /* The verdict on each limit for outages. */
@@ -279,11 +279,12 @@ static void put_limits(struct cs_text *out, const struct cs_sizing_service *cons
 {
     cs_json_begin(out, "limits", "[");
     for (enum cs_sizing_target_kind kind = CS_SIZING_OUTAGES; kind < CS_SIZING_DATA_LOSS; kind++) {
-        if (say_result(judged[kind], kind) != NULL) {
+        if (cs_has_target_of(judged[kind], kind)) {
             cs_json_begin(out, NULL, "{");
             string(out, "type", cs_failure_types[cs_type_of_kind(kind)].wire);
             string(out, "result", say_result(judged[kind], kind));
-            cs_json_flag(out, "tested", !cs_is_untested(judged[kind], kind));
+            cs_json_flag(out, "tested", cs_result_of_target(judged[kind], kind) != CS_TARGET_NONE);
+            string(out, "worst", cs_limit_in(judged[kind], kind)->worst);
             number(out, "longerYear", cs_exceeded(judged[kind], kind));
             cs_text_puts(out, "}");
         }
@@ -298,6 +299,8 @@ static void put_target(struct cs_text *out, const struct cs_sizing_service *cons
     if (target->result != CS_TARGET_NONE) {
         number(out, "availability", target->availability);
         string(out, "result", cs_target_words[target->result]);
+        cs_json_flag(out, "uncertain", target->is_uncertain);
+        cs_json_flag(out, "probablyMissed", target->is_unlikely);
         number(out, "chance", target->chance);
         number(out, "moreYears", target->years > 0 ? target->years : NAN);
     }
@@ -306,29 +309,31 @@ static void put_target(struct cs_text *out, const struct cs_sizing_service *cons
     }
     put_limits_after(out, target);
     const struct cs_sizing_service *service = judged[CS_SIZING_OUTAGES];
-    for (int kind = CS_SIZING_OUTAGES; kind < CS_SIZING_DATA_LOSS; kind++) {
+    enum cs_target_result worst = CS_TARGET_NONE;
+    for (enum cs_sizing_target_kind kind = CS_SIZING_OUTAGES; kind < CS_SIZING_DATA_LOSS; kind++) {
         service = judged[kind]->target.longer > service->target.longer ? judged[kind] : service;
+        worst = cs_worse_result(worst, cs_result_of_target(judged[kind], kind));
     }
-    if (service->target.limits_outages) {
-        string(out, "outageResult", cs_target_words[cs_result_of_outages(service)]);
-        number(out, "longerShare", service->target.longer);
-        number(out, "longerYear", service->target.longer * service->outages.value);
-    }
-    if (service->target.is_split) {
+    if (cs_limits_outages(&service->target)) {
+        const double outages = service->outages.value;
+        string(out, "outageResult", cs_target_word(worst));
+        number(out, "longerShare", outages > 0 ? fmin(service->target.longer / outages, 1) : 0);
+        number(out, "longerYear", service->target.longer);
         put_limits(out, judged);
     }
     service = judged[CS_SIZING_DATA_LOSS];
     if (service->target.data_us > 0) {
         cs_json_integer(out, "dataLoss_us", service->target.data_us);
         string(out, "dataLossResult", say_result(service, CS_SIZING_DATA_LOSS));
-        cs_json_flag(out, "dataLossTested", !cs_is_untested(service, CS_SIZING_DATA_LOSS));
-        number(out, "largerLossesYear", service->target.losses);
+        cs_json_flag(out, "dataLossTested",
+                     cs_result_of_target(service, CS_SIZING_DATA_LOSS) != CS_TARGET_NONE);
+        number(out, "largerLossesYear", cs_exceeded(service, CS_SIZING_DATA_LOSS));
     }
 }
 
 static bool has_target(const struct cs_sizing_target *target)
 {
-    return target->result != CS_TARGET_NONE || target->limits_outages || target->data_us > 0;
+    return target->result != CS_TARGET_NONE || cs_has_limits(target);
 }
 
 /* What the owner asks for; nothing where there are no targets. */

@@ -6,28 +6,10 @@ enum cs_ink cs_standing_ink(enum cs_sizing_standing standing)
 {
     static const enum cs_ink inks[] = {
         [CS_STANDING_NONE] = CS_INK_PLAIN,         [CS_STANDING_MET] = CS_INK_GOOD,
-        [CS_STANDING_MET_UNCERTAIN] = CS_INK_GOOD, [CS_STANDING_MET_UNLIKELY] = CS_INK_DOUBT,
-        [CS_STANDING_UNDECIDED] = CS_INK_DOUBT,    [CS_STANDING_MISSED] = CS_INK_BAD};
+        [CS_STANDING_MET_UNCERTAIN] = CS_INK_GOOD, [CS_STANDING_UNLIKELY] = CS_INK_DOUBT,
+        [CS_STANDING_UNDECIDED] = CS_INK_DOUBT,    [CS_STANDING_MISSED] = CS_INK_BAD,
+        [CS_STANDING_UNTESTED] = CS_INK_FAINT};
     return inks[standing];
-}
-
-/* "5 min, 1 h (storage failure)" */
-static const char *say_limits(const struct cs_document *document,
-                              const struct cs_sizing_target *target)
-{
-    struct cs_arena *arena = document->arena;
-    const char *limits = target->longest_us > 0 ? cs_say_span(arena, (double)target->longest_us)
-                                                : NULL;
-    for (enum cs_failure_type type = 0; type < CS_AFTER_TYPES; type++) {
-        if (target->after_us[type] > 0) {
-            const char *limit = CS_SAID(
-                document, CS_T_SIZE_TARGET_LIMIT_AFTER,
-                {"span", cs_say_span(arena, (double)target->after_us[type])},
-                {"failure", cs_failure_type_title(type)});
-            limits = limits == NULL ? limit : cs_arena_printf(arena, "%s, %s", limits, limit);
-        }
-    }
-    return limits == NULL ? "" : limits;
 }
 
 const char *cs_say_demand(const struct cs_document *document,
@@ -41,7 +23,7 @@ const char *cs_say_demand(const struct cs_document *document,
                        {"share", cs_say_target(arena, target->availability)},
                        {"span", cs_say_roughly(arena, cs_allowed_downtime(service))});
     }
-    if (target->is_split && kind != CS_SIZING_DATA_LOSS) {
+    if (kind != CS_SIZING_DATA_LOSS) {
         const char *span = cs_say_span(arena, (double)cs_limit_of(service, kind));
         return CS_SAID(
             document, CS_T_SIZE_TARGET_LONGEST,
@@ -49,9 +31,6 @@ const char *cs_say_demand(const struct cs_document *document,
                          ? span
                          : CS_SAID(document, CS_T_SIZE_TARGET_LIMIT_AFTER, {"span", span},
                                    {"failure", cs_failure_type_title(cs_type_of_kind(kind))})});
-    }
-    if (kind == CS_SIZING_OUTAGES) {
-        return CS_SAID(document, CS_T_SIZE_TARGET_LONGEST, {"span", say_limits(document, target)});
     }
     const char *loss = cs_say_span(arena, (double)target->data_us);
     return CS_SAID(
@@ -65,7 +44,7 @@ const char *cs_say_demand(const struct cs_document *document,
 uint64_t cs_times_exceeded(const struct cs_sizing_service *service, enum cs_sizing_target_kind kind)
 {
     if (kind < CS_SIZING_OUTAGES || kind >= CS_SIZING_DATA_LOSS ||
-        !(cs_exceeded(service, kind) > 0)) {
+        !(cs_exceeded(service, kind) > 0) || cs_limit_in(service, kind)->is_computed) {
         return 0;
     }
     double share = cs_exceeded(service, kind) / service->outages.value;
@@ -104,17 +83,25 @@ const char *cs_say_exceeded(const struct cs_document *document,
                                   : often;
 }
 
+bool cs_is_missed_without_rate(const struct cs_sizing_service *service,
+                               enum cs_sizing_target_kind kind)
+{
+    return kind != CS_SIZING_AVAILABILITY &&
+           cs_result_of_target(service, kind) == CS_TARGET_MISSED &&
+           cs_limit_in(service, kind)->worst != NULL && !(cs_exceeded(service, kind) > 0);
+}
+
 static const char *say_missed(const struct cs_document *document,
                               const struct cs_sizing_service *service,
                               enum cs_sizing_target_kind kind)
 {
     struct cs_arena *arena = document->arena;
     const struct cs_sizing_target *target = &service->target;
-    if (cs_is_missed_by_overlaps(service, kind)) {
-        return CS_SAID(document, CS_T_FRONT_MISSED_BY_OVERLAPS,
-                       {"often", cs_say_exceeded(document, service, kind)});
+    if (cs_is_missed_without_rate(service, kind)) {
+        return CS_SAID(document, CS_T_FRONT_MISSED_AFTER,
+                       {"worst", cs_limit_in(service, kind)->worst});
     }
-    if (kind == CS_SIZING_OUTAGES) {
+    if (kind == CS_SIZING_OUTAGES && service->seen > 0) {
         return CS_SAID(document, CS_T_FRONT_MISSED_IN,
                        {"share", cs_say_share(arena, cs_longer_share(service))});
     }
@@ -124,8 +111,7 @@ static const char *say_missed(const struct cs_document *document,
     }
     const char *span = cs_say_apart(arena, service->downtime_us.value,
                                     cs_allowed_downtime(service));
-    return CS_SAID(document,
-                   target->result == CS_TARGET_UNCERTAIN ? CS_T_FRONT_MISSED_BY_IF : CS_T_MISSED_BY,
+    return CS_SAID(document, target->is_uncertain ? CS_T_FRONT_MISSED_BY_IF : CS_T_MISSED_BY,
                    {"span", span});
 }
 
@@ -135,18 +121,22 @@ const char *cs_say_standing(const struct cs_document *document,
 {
     const struct cs_sizing_service *judged = cs_judged(service, kind);
     switch (cs_target_standing(service, kind)) {
+    case CS_STANDING_UNTESTED:
+        return cs_doc_fixed(document, CS_T_NOT_TESTED);
     case CS_STANDING_MET:
-        return cs_doc_fixed(document, CS_T_MET);
+        return cs_is_met_but_exceeded(service, kind)
+                   ? CS_SAID(document, CS_T_FRONT_MET_BUT_EXCEEDED,
+                             {"often", cs_say_exceeded(document, judged, kind)})
+                   : cs_doc_fixed(document, CS_T_MET);
     case CS_STANDING_MET_UNCERTAIN:
         return cs_doc_fixed(document, CS_T_FRONT_IS_MET_IF);
-    case CS_STANDING_MET_UNLIKELY:
+    case CS_STANDING_UNLIKELY:
         return cs_doc_fixed(document, CS_T_FRONT_IS_UNLIKELY);
     case CS_STANDING_UNDECIDED:
         return cs_doc_fixed(document,
-                            !cs_is_untested(judged, kind) ? CS_T_TARGET_OPEN
-                            : kind == CS_SIZING_DATA_LOSS && judged->target.are_backups_unknown
-                                ? CS_T_SIZE_UNTESTED_WHY_BACKUPS
-                                : CS_T_NOT_TESTED);
+                            kind == CS_SIZING_DATA_LOSS && cs_limit_in(judged, kind)->is_judged
+                                ? CS_T_SIZE_UNDECIDED_WHY_BACKUPS
+                                : CS_T_TARGET_OPEN);
     case CS_STANDING_MISSED:
         return judged == service
                    ? say_missed(document, service, kind)

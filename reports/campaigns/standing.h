@@ -16,6 +16,10 @@ const char *cs_say_standing(const struct cs_document *document,
                             const struct cs_sizing_service *service,
                             enum cs_sizing_target_kind kind);
 
+/* Whether the limit is missed after a failure whose frequency is not known. */
+bool cs_is_missed_without_rate(const struct cs_sizing_service *service,
+                               enum cs_sizing_target_kind kind);
+
 /* The machines of a pool, whose figures are those of one; 1 for any other service. */
 double cs_count_machines(const struct cs_sizing_service *service);
 

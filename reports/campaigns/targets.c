@@ -8,16 +8,6 @@ const char *cs_say_target(struct cs_arena *arena, double share)
     return cs_arena_printf(arena, "%g %%", round(share * 1e6) / 1e4);
 }
 
-bool cs_sizing_has_one_limit(const struct cs_sizing_target *target)
-{
-    for (int type = 0; !target->is_split && type < CS_AFTER_TYPES; type++) {
-        if (target->after_us[type] > 0) {
-            return false;
-        }
-    }
-    return target->longest_us > 0;
-}
-
 void cs_tell_targets(struct cs_document *document, const struct cs_sizing *const *sizings,
                      size_t count)
 {

@@ -166,9 +166,6 @@ void cs_tell_available(struct cs_document *document, const struct cs_sizing_serv
 /* "99.95 %": as the design has it, which is in millionths. */
 const char *cs_say_target(struct cs_arena *arena, double share);
 
-/* Whether all outages have the same limit, whatever they follow from. */
-bool cs_sizing_has_one_limit(const struct cs_sizing_target *target);
-
 /* The section with all targets of the designs, if there are any. */
 void cs_tell_targets(struct cs_document *document, const struct cs_sizing *const *sizings,
                      size_t count);

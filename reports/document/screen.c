@@ -64,9 +64,9 @@ static void say_verdict(struct cs_document *document, const struct cs_summary *s
     if (status == 1) {
         cs_doc_text(document, CS_INK_BAD, cs_first_verdict(document, summary));
         cs_doc_failures(document, "- ");
-    } else if (summary->missed[0] != '\0') { /* by other runs than this one */
+    } else if (summary->missed[0] != '\0') {
         cs_doc_text(document, CS_INK_BAD,
-                    FILLED(document, CS_T_SENTENCE, {"text", summary->missed}));
+                    FILLED(document, CS_T_FIRST_ACCEPTED, {"text", summary->missed}));
     }
     if (status > 1) {
         cs_doc_text(document, CS_INK_DOUBT, cs_first_verdict(document, summary));

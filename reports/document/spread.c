@@ -52,8 +52,6 @@ struct cs_spread *cs_spread_new(struct cs_arena *arena, const struct cs_report *
     *spread = (struct cs_spread){.arena = arena, .count = count, .command = command};
     spread->services = CS_NEW_ARRAY(arena, struct cs_spread_service, outages->count + 1);
     spread->ends = CS_NEW_ARRAY(arena, struct cs_spread_end, count);
-    spread->n_expectations = own->judgement->expectation_count;
-    spread->verdicts = CS_NEW_ARRAY(arena, enum cs_verdict, spread->n_expectations * count + 1);
     for (size_t i = 0; i < outages->count; i++) {
         const struct cs_served *served = &outages->served[i];
         if (is_counted(served, kind)) {
@@ -79,16 +77,6 @@ void cs_spread_take(struct cs_spread *spread, size_t number, const struct cs_rep
         }
     }
     spread->ends[number] = end_of(run);
-    const struct cs_judgement *judgement = run->judgement;
-    for (size_t i = 0; i < judgement->expectation_count && i < spread->n_expectations; i++) {
-        spread->verdicts[number * spread->n_expectations + i] = judgement->expectations[i].verdict;
-    }
-}
-
-enum cs_verdict cs_spread_verdict(const struct cs_spread *spread, size_t number, size_t expectation)
-{
-    CS_ASSERT(number < spread->count && expectation < spread->n_expectations);
-    return spread->verdicts[number * spread->n_expectations + expectation];
 }
 
 /* ---- Once all runs are made ---- */

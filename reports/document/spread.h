@@ -43,8 +43,6 @@ struct cs_spread {
     struct cs_spread_end *ends; /* of each run; from cs_spread_close on, each kind of end once */
     size_t n_ends;              /* the most frequent ones first */
     const char *command;        /* repeats a run when " --replication N" is added */
-    enum cs_verdict *verdicts;  /* by run and expectation */
-    size_t n_expectations;
 };
 
 /* Room for `count` runs beside the one that `own` is of. Of a report these functions need what
@@ -74,10 +72,6 @@ struct cs_spread_time cs_spread_median(const struct cs_spread *spread,
 
 /* Whether an end differs from that of the run that the report is of. */
 bool cs_spread_differs(const struct cs_spread *spread, const struct cs_spread_end *end);
-
-/* The verdict of the run `number` on the expectation with this place in the judgement. */
-enum cs_verdict cs_spread_verdict(const struct cs_spread *spread, size_t number,
-                                  size_t expectation);
 
 /* What the runs came to for `id`; NULL when nothing was counted for it. `spread` may be NULL. */
 const struct cs_spread_service *cs_spread_find(const struct cs_spread *spread, const char *id);

@@ -294,7 +294,7 @@ static const struct cs_summary_row *most_missed(const struct cs_summary_services
 {
     for (size_t i = 0; i < services->n_rows; i++) {
         const struct cs_target *target = services->rows[i].target;
-        if (target != NULL && target->overall == CS_VERDICT_FAIL && !is_rarely_missed(target)) {
+        if (target != NULL && target->verdict == CS_VERDICT_FAIL && !is_rarely_missed(target)) {
             return &services->rows[i];
         }
     }
@@ -306,7 +306,7 @@ static bool is_missed_alike(const struct cs_report *report, const struct cs_summ
 {
     return one->served != NULL && other->served != NULL && other->target != NULL &&
            cs_is_same_service_family(one->served->told->id, other->served->told->id) &&
-           other->target->overall == CS_VERDICT_FAIL && one->target->runs > 1 &&
+           other->target->verdict == CS_VERDICT_FAIL && one->target->runs > 1 &&
            other->target->misses == one->target->misses &&
            cs_same_text(cs_target_limit(report, one->target),
                         cs_target_limit(report, other->target));

@@ -36,18 +36,14 @@ static const char *cell_of(const struct cs_document *document, const struct cs_s
                                                  : cs_doc_range(report, row->spread);
     case TOTAL:
         return row->served == NULL || cs_row_is_loss(row) ||
-                       (target != NULL &&
-                        (target->kind == CS_TARGET_DATA || target->is_of_procedure))
+                       (target != NULL && target->kind == CS_TARGET_DATA)
                    ? ""
                    : cs_doc_downtime(report, row->served);
     case RESULT:
     case COLUMNS:
         break;
     }
-    const char *verdict = target == NULL ? "" : cs_target_verdict(report, target);
-    return is_partial && target != NULL && target->overall == CS_VERDICT_PASS
-               ? FILLED(document, CS_T_LEAD_MET_PARTLY, {"verdict", verdict})
-               : verdict;
+    return target == NULL ? "" : cs_target_verdict(report, target);
 }
 
 static enum cs_ink ink_of(const struct cs_summary_row *row, enum column column)
@@ -63,7 +59,7 @@ static enum cs_ink ink_of(const struct cs_summary_row *row, enum column column)
                    ? CS_INK_BAD
                    : CS_INK_BOLD;
     }
-    return column == RESULT && row->target != NULL ? inks[row->target->overall] : CS_INK_PLAIN;
+    return column == RESULT && row->target != NULL ? inks[row->target->verdict] : CS_INK_PLAIN;
 }
 
 static bool has_several_outages(const struct cs_summary_services *services)

@@ -109,7 +109,7 @@ static void list_services(const struct cs_report *report, struct cs_summary_serv
     for (struct cs_importance *it = used.list; it < used.list + used.count; it++) {
         const struct cs_target *target = cs_targets_of(services->targets, it->served->told->id);
         it->has_target = target != NULL;
-        it->misses_target = target != NULL && target->overall == CS_VERDICT_FAIL;
+        it->misses_target = target != NULL && target->verdict == CS_VERDICT_FAIL;
     }
     services->kind = used.kind;
     services->harms = cs_harms_find(report->story, report->outages, &used);
@@ -202,10 +202,10 @@ static bool shares_row(const struct cs_report *report, const struct cs_summary_r
 }
 
 /* Whether the service's downtime is what the target is about: it has no qualifier such as "data
- * loss" or "storage failure", and was tested. */
+ * loss" or "storage failure", was tested, and no cameras lacked video for longer. */
 static bool is_for_all_outages(const struct cs_target *target)
 {
-    return target->overall != CS_VERDICT_NOT_EXERCISED &&
+    return target->verdict != CS_VERDICT_NOT_EXERCISED && !target->is_partial &&
            strcmp(target->name, cs_story_name(target->subject)) == 0;
 }
 
@@ -239,7 +239,7 @@ static void add_targets(const struct cs_report *report, struct cs_summary_servic
 {
     for (size_t i = 0; i < services->targets->count; i++) {
         const struct cs_target *target = &services->targets->list[i];
-        bool is_due = !done[i] && (target->overall == CS_VERDICT_FAIL) == missed;
+        bool is_due = !done[i] && (target->verdict == CS_VERDICT_FAIL) == missed;
         if (is_due &&
             (service == NULL ? !cs_target_is_exempt(services->targets, target)
                              : !cs_target_is_untested(target) &&
@@ -255,7 +255,6 @@ static void add_targets(const struct cs_report *report, struct cs_summary_servic
 static bool needs_row(const struct cs_targets *targets, const struct cs_summary_service *service)
 {
     bool is_shown = service->target != NULL && !cs_target_is_untested(service->target);
-    is_shown = is_shown && !service->target->is_of_procedure;
     if (is_shown && service->target->after != CS_AFTER_OTHER) { /* it may count only a part */
         is_shown = false;
         for (const struct cs_target *it = targets->list; it < targets->list + targets->count;
@@ -345,9 +344,7 @@ static void list_rows(const struct cs_report *report, struct cs_summary_services
         const char *service = row->served == NULL ? NULL : row_name(report, services, row);
         row->name = service == NULL ? (target == NULL ? "" : target->name)
                                     : cs_arena_printf(arena, "%s%s", service, what);
-        row->service = cs_target_is_untested(target) || (target != NULL && target->is_of_procedure)
-                           ? NULL
-                           : service;
+        row->service = cs_target_is_untested(target) ? NULL : service;
         services->n_main += i < MOST_ROWS && (i < FEW_ROWS || i < essential ||
                                               (i == essential && stands_out(services, i)));
     }
@@ -360,8 +357,8 @@ const char *cs_summary_figure(const struct cs_report *report, const struct cs_su
         const char *found = cs_target_found(report, target);
         const bool is_ongoing = row->served != NULL && target->lasts &&
                                 !cs_target_is_untested(target) &&
-                                target->longest == row->served->longest &&
-                                cs_doc_longest(row->served)->lasts;
+                                (target->is_partial || (target->longest == row->served->longest &&
+                                                        cs_doc_longest(row->served)->lasts));
         return is_ongoing ? FILLED(report, CS_T_FIRST_ONGOING, {"span", found}) : found;
     }
     const char *text = cs_row_is_loss(row) ? cs_loss_figure(report, row->harm)
@@ -405,7 +402,7 @@ static const char *others_of(const struct cs_report *report,
     for (size_t i = services->n_main; i < services->n_rows; i++) {
         const struct cs_summary_row *row = &services->rows[i];
         targets += row->target != NULL;
-        missed += row->target != NULL && row->target->overall == CS_VERDICT_FAIL;
+        missed += row->target != NULL && row->target->verdict == CS_VERDICT_FAIL;
         if (row->served == NULL || cs_target_is_untested(row->target)) {
             continue;
         }

@@ -1,6 +1,4 @@
 #include "reports/document/targets.h"
-#include "reports/document/advice.h"
-#include "reports/document/lead/course.h"
 
 #include <string.h>
 
@@ -16,28 +14,6 @@ static bool is_same_target(const struct cs_record *a, const struct cs_record *b)
 {
     return a == b || (is_of(a, CS_TARGET_DATA) && is_of(b, CS_TARGET_DATA) &&
                       strcmp(a->subject, b->subject) == 0);
-}
-
-/* How many repetitions met all expectations of the target that begins with `first`. */
-static void count_met(const struct cs_report *report, size_t first, struct cs_target *target)
-{
-    const struct cs_judgement *judgement = report->judgement;
-    target->runs = report->spread == NULL ? 0 : report->spread->count;
-    for (size_t run = 0; run < target->runs; run++) {
-        bool met = true;
-        bool missed = false;
-        for (size_t i = first; i < judgement->expectation_count; i++) {
-            if (is_same_target(judgement->expectations[first].expect,
-                               judgement->expectations[i].expect)) {
-                enum cs_verdict verdict = cs_spread_verdict(report->spread, run, i);
-                met = met && verdict == CS_VERDICT_PASS;
-                missed = missed || verdict == CS_VERDICT_FAIL;
-            }
-        }
-        target->met += met;
-        target->misses += missed;
-    }
-    target->overall = target->misses > 0 ? CS_VERDICT_FAIL : target->verdict;
 }
 
 static const char *name_of(const struct cs_report *report, const struct cs_target *target)
@@ -61,34 +37,7 @@ static enum cs_verdict worse(enum cs_verdict a, enum cs_verdict b)
     return a == CS_VERDICT_FAIL || b == CS_VERDICT_PASS ? a : b;
 }
 
-/* A wrong way to use the Server Configurator meets no target. The right one is judged instead, if
- * it was simulated. A target that neither of them touches stays as it is. */
-static void judge_procedure(const struct cs_report *report, struct cs_target *target)
-{
-    const struct cs_story *story = report->story;
-    const struct cs_advice *procedure = cs_advised_procedure(report);
-    const struct cs_procedure_target *found = NULL;
-    for (size_t i = 0; procedure != NULL && i < procedure->n_targets; i++) {
-        const struct cs_procedure_target *it = &procedure->targets[i];
-        found = strcmp(it->subject, target->subject) == 0 && it->limit == target->limit ? it
-                                                                                        : found;
-    }
-    if (found == NULL && target->longest > 0) {
-        target->verdict = target->overall = CS_VERDICT_NOT_EXERCISED;
-        target->met = target->misses = 0;
-    } else if (found != NULL && found->longest + target->longest > 0) {
-        target->is_of_procedure = true;
-        target->name = cs_arena_printf(story->arena, "%s, %s", cs_story_name(target->subject),
-                                       story->language->texts[CS_T_PROCEDURE_TARGET]);
-        target->longest = found->longest;
-        target->runs = found->runs;
-        target->misses = found->misses;
-        target->met = found->runs - found->misses;
-        target->overall = found->misses > 0 ? CS_VERDICT_FAIL : CS_VERDICT_PASS;
-    }
-}
-
-static struct cs_target make(const struct cs_report *report, size_t first, bool is_wrong_procedure)
+static struct cs_target make(const struct cs_report *report, size_t first)
 {
     const struct cs_judgement *judgement = report->judgement;
     const struct cs_record *expect = judgement->expectations[first].expect;
@@ -96,7 +45,11 @@ static struct cs_target make(const struct cs_report *report, size_t first, bool 
                                .kind = is_of(expect, CS_TARGET_DATA) ? CS_TARGET_DATA
                                                                      : CS_TARGET_OUTAGE,
                                .limit = expect->value,
-                               .verdict = CS_VERDICT_PASS};
+                               .verdict = CS_VERDICT_PASS,
+                               .of_run = CS_VERDICT_PASS,
+                               .runs = judgement->expectations[first].runs.count,
+                               .met = judgement->expectations[first].runs.met};
+    bool is_ongoing = false;
     if (target.kind == CS_TARGET_OUTAGE) {
         target.after = cs_failure_type_named(expect->to);
     }
@@ -107,16 +60,21 @@ static struct cs_target make(const struct cs_report *report, size_t first, bool 
                                                                 : target.longest;
             target.verdict = worse(target.verdict,
                                    verdict->tested ? verdict->verdict : CS_VERDICT_NOT_EXERCISED);
+            target.of_run = worse(target.of_run,
+                                  verdict->tested ? verdict->of_run : CS_VERDICT_NOT_EXERCISED);
+            target.met = verdict->runs.met < target.met ? verdict->runs.met : target.met;
+            target.misses = verdict->runs.missed > target.misses ? verdict->runs.missed
+                                                                 : target.misses;
+            target.is_accepted = target.is_accepted || verdict->fail_expected;
+            is_ongoing = is_ongoing || verdict->is_ongoing;
         }
     }
     target.name = name_of(report, &target);
     const struct cs_served *served = cs_served_used(
         cs_served_find(report->outages, target.subject));
-    target.lasts = target.kind == CS_TARGET_OUTAGE && served != NULL && cs_doc_is_still_out(served);
-    count_met(report, first, &target);
-    if (is_wrong_procedure && target.kind == CS_TARGET_OUTAGE &&
-        target.verdict == CS_VERDICT_PASS) {
-        judge_procedure(report, &target);
+    if (target.kind == CS_TARGET_OUTAGE && served != NULL) {
+        target.is_partial = served->partial != NULL && target.longest > served->longest;
+        target.lasts = cs_doc_is_still_out(served) || (served->partial != NULL && is_ongoing);
     }
     return target;
 }
@@ -124,7 +82,7 @@ static struct cs_target make(const struct cs_report *report, size_t first, bool 
 static bool is_first_of_target(const struct cs_judgement *judgement, size_t place)
 {
     const struct cs_record *expect = judgement->expectations[place].expect;
-    if (!is_of(expect, CS_TARGET_OUTAGE) && !is_of(expect, CS_TARGET_DATA)) {
+    if (!judgement->expectations[place].is_target) {
         return false;
     }
     size_t first = 0;
@@ -146,8 +104,7 @@ static void name_others(const struct cs_report *report, struct cs_targets *targe
             has_own = has_own || (other->after != CS_AFTER_OTHER &&
                                   strcmp(other->subject, target->subject) == 0);
         }
-        if (has_own && target->kind == CS_TARGET_OUTAGE && target->after == CS_AFTER_OTHER &&
-            !target->is_of_procedure) {
+        if (has_own && target->kind == CS_TARGET_OUTAGE && target->after == CS_AFTER_OTHER) {
             target->name = cs_arena_printf(story->arena, "%s, %s", target->name,
                                            story->language->texts[CS_T_TARGET_OTHERS]);
         }
@@ -181,29 +138,24 @@ const struct cs_targets *cs_targets_find(const struct cs_report *report)
                                judgement->expectation_count + 1);
     for (size_t i = 0; i < judgement->expectation_count; i++) {
         const struct cs_expect_verdict *verdict = &judgement->expectations[i];
-        bool is_own = is_of(verdict->expect, CS_TARGET_OUTAGE) ||
-                      is_of(verdict->expect, CS_TARGET_DATA);
-        found->expectations += is_own;
-        found->failures += is_own && verdict->verdict == CS_VERDICT_FAIL;
+        found->expectations += verdict->is_target;
+        found->failures += verdict->is_target && verdict->verdict == CS_VERDICT_FAIL;
     }
-    const struct cs_occasion occasion = found->expectations == 0 ? (struct cs_occasion){0}
-                                                                 : cs_occasion_find(report->story);
-    const bool is_wrong_procedure = cs_is_wrong_procedure(&occasion);
     for (int rank = 0; rank < RANKS; rank++) {
         for (size_t i = 0; i < judgement->expectation_count; i++) {
             if (!is_first_of_target(judgement, i)) {
                 continue;
             }
-            const struct cs_target target = make(report, i, is_wrong_procedure);
-            int own = target.overall == CS_VERDICT_FAIL            ? MISSED
+            const struct cs_target target = make(report, i);
+            int own = target.verdict == CS_VERDICT_FAIL            ? MISSED
                       : target.verdict == CS_VERDICT_NOT_EXERCISED ? UNTESTED
                                                                    : OTHERS;
             if (own == rank) {
                 found->list[found->count++] = target;
                 found->missed += rank == MISSED;
-                found->undecided += target.overall == CS_VERDICT_UNDECIDED;
+                found->undecided += target.verdict == CS_VERDICT_UNDECIDED;
                 found->untested += rank == UNTESTED;
-                found->is_cut_short |= target.overall == CS_VERDICT_UNDECIDED && target.lasts &&
+                found->is_cut_short |= target.verdict == CS_VERDICT_UNDECIDED && target.lasts &&
                                        !report->story->is_real;
             }
         }
@@ -234,25 +186,8 @@ bool cs_target_is_exempt(const struct cs_targets *targets, const struct cs_targe
 
 static bool has_verdict(const struct cs_target *target, enum cs_verdict verdict)
 {
-    return verdict == CS_VERDICTS ? target->overall != CS_VERDICT_NOT_EXERCISED
-                                  : target->overall == verdict;
-}
-
-size_t cs_targets_worst_run(const struct cs_spread *spread, const struct cs_judgement *judgement)
-{
-    size_t worst = SIZE_MAX;
-    size_t most = 0;
-    for (size_t run = 0; spread != NULL && run < spread->count; run++) {
-        size_t missed = 0;
-        for (size_t i = 0; i < judgement->expectation_count; i++) {
-            const struct cs_record *expect = judgement->expectations[i].expect;
-            missed += (is_of(expect, CS_TARGET_OUTAGE) || is_of(expect, CS_TARGET_DATA)) &&
-                      cs_spread_verdict(spread, run, i) == CS_VERDICT_FAIL;
-        }
-        worst = missed > most ? run : worst;
-        most = missed > most ? missed : most;
-    }
-    return worst;
+    return verdict == CS_VERDICTS ? target->verdict != CS_VERDICT_NOT_EXERCISED
+                                  : target->verdict == verdict;
 }
 
 size_t cs_targets_asked(const struct cs_targets *targets, enum cs_verdict verdict)
@@ -277,7 +212,7 @@ const struct cs_target *cs_targets_of(const struct cs_targets *targets, const ch
         const struct cs_target *target = &targets->list[i];
         bool is_own = target->kind == CS_TARGET_OUTAGE && strcmp(target->subject, subject) == 0;
         bool counts = found == NULL ||
-                      (found->overall != CS_VERDICT_FAIL && target->longest > found->longest);
+                      (found->verdict != CS_VERDICT_FAIL && target->longest > found->longest);
         found = is_own && counts ? target : found;
     }
     return found;
@@ -320,8 +255,8 @@ const char *cs_targets_unknown(const struct cs_report *report)
 
 const char *cs_target_found(const struct cs_report *report, const struct cs_target *target)
 {
-    bool unknown = target->kind == CS_TARGET_DATA && target->verdict == CS_VERDICT_UNDECIDED;
-    return target->verdict == CS_VERDICT_NOT_EXERCISED ? ""
+    bool unknown = target->kind == CS_TARGET_DATA && target->of_run == CS_VERDICT_UNDECIDED;
+    return target->of_run == CS_VERDICT_NOT_EXERCISED ? ""
            : unknown                        ? report->story->language->texts[CS_T_IS_UNKNOWN]
            : target->longest == CS_TIME_MAX ? report->story->language->texts[CS_T_ALL_DATA]
                                             : span_of(report, target->longest);
@@ -358,15 +293,10 @@ const char *cs_target_verdict(const struct cs_report *report, const struct cs_ta
         [CS_VERDICT_NOT_EXERCISED] = CS_T_NOT_TESTED,
         [CS_VERDICT_UNDECIDED] = CS_T_TARGET_OPEN};
     const struct cs_story *story = report->story;
-    if (target->overall == CS_VERDICT_FAIL) {
+    if (target->verdict == CS_VERDICT_FAIL) {
         return missed_text(report, target, "", missed);
     }
-    if (target->overall == CS_VERDICT_PASS && target->met < target->runs) {
-        return CS_FILLED(story->arena, story->language, CS_T_LEAD_MET_IN,
-                         {"count", cs_arena_printf(story->arena, "%zu", target->met)},
-                         {"runs", cs_arena_printf(story->arena, "%zu", target->runs)});
-    }
-    return story->language->texts[texts[target->overall]];
+    return story->language->texts[texts[target->verdict]];
 }
 
 const char *cs_target_missed(const struct cs_report *report, const struct cs_target *target,
@@ -377,7 +307,7 @@ const char *cs_target_missed(const struct cs_report *report, const struct cs_tar
                                         CS_T_HEAD_MISSED_BY, CS_T_HEAD_MISSED};
     const struct cs_story *story = report->story;
     bool lost_all = target->longest == CS_TIME_MAX;
-    if (target->kind == CS_TARGET_DATA && target->verdict == CS_VERDICT_FAIL) {
+    if (target->kind == CS_TARGET_DATA && target->of_run == CS_VERDICT_FAIL) {
         return CS_FILLED(story->arena, story->language,
                          lost_all ? CS_T_LEAD_LOST_ALL : CS_T_LEAD_LOST,
                          {"name", cs_service_name(story->arena, story->language, target->subject)},

@@ -18,15 +18,14 @@ struct cs_target {
                                  * no target of their own */
     cs_time limit;              /* microseconds; 1: no outage or loss at all */
     cs_time longest;            /* outage of the run, or most data lost; CS_TIME_MAX: all data */
-    /* CS_VERDICT_NOT_EXERCISED: the run had no failure of that type. */
-    enum cs_verdict verdict;
-    /* Of all repetitions: CS_VERDICT_FAIL if any of them misses it, else the same. */
-    enum cs_verdict overall;
+    /* That of the oracle, from all repetitions; and that of the run itself.
+     * CS_VERDICT_NOT_EXERCISED: the run had no failure of that type. */
+    enum cs_verdict verdict, of_run;
+    bool is_accepted; /* it is missed, as the scenario expects */
+    bool is_partial;  /* `longest` is of live video that only some cameras lacked */
     size_t misses;    /* so many of the repetitions missed it */
     bool lasts;       /* the outage goes on at the end of the run: it is missed by more than that */
     size_t met, runs; /* so many of the repetitions met it; 0 of 0: there were none */
-    /* The run uses the Server Configurator wrongly, so all but `verdict` is of the right way. */
-    bool is_of_procedure;
 };
 
 struct cs_targets {
@@ -45,7 +44,7 @@ const struct cs_targets *cs_targets_find(const struct cs_report *report);
 /* The row of such a target says nothing about outages. False for NULL. */
 static inline bool cs_target_is_untested(const struct cs_target *target)
 {
-    return target != NULL && target->overall == CS_VERDICT_NOT_EXERCISED;
+    return target != NULL && target->verdict == CS_VERDICT_NOT_EXERCISED;
 }
 
 /* Whether some repetitions meet it, and others miss it. */
@@ -86,10 +85,6 @@ const char *cs_target_verdict(const struct cs_report *report, const struct cs_ta
  * in 77 of 100 runs". "In all 100 runs" is said only if it `counts_runs`. */
 const char *cs_target_missed(const struct cs_report *report, const struct cs_target *target,
                              const char *name, bool counts_runs);
-
-/* The number of the first repetition that missed most targets of the judgement; SIZE_MAX if none
- * missed any. `spread` may be NULL. */
-size_t cs_targets_worst_run(const struct cs_spread *spread, const struct cs_judgement *judgement);
 
 /* "1 of 4 targets missed", "All 4 targets met", of those that were tested; "" when none was. */
 const char *cs_targets_text(const struct cs_report *report, const struct cs_targets *targets);

@@ -43,7 +43,7 @@ static void just_before(const struct cs_document *document, const struct cs_expe
                         struct cs_text *out)
 {
     struct cs_text what = {0};
-    for (size_t i = 0; verdict->verdict == CS_VERDICT_FAIL && i < CS_LEN(verdict->before); i++) {
+    for (size_t i = 0; verdict->of_run == CS_VERDICT_FAIL && i < CS_LEN(verdict->before); i++) {
         if (verdict->before[i] != 0) {
             cs_text_puts(&what, what.length == 0 ? "" : "; ");
             decided_by(document, verdict->before[i], &what);

@@ -190,7 +190,7 @@ bool cs_format_targets_csv(const struct cs_report *report, const struct cs_repor
     cs_csv_header(out, names, CS_LEN(names));
     for (size_t i = 0; i < targets->count; i++) {
         const struct cs_target *target = &targets->list[i];
-        bool known = target->verdict != CS_VERDICT_NOT_EXERCISED && target->longest < CS_TIME_MAX;
+        bool known = target->of_run != CS_VERDICT_NOT_EXERCISED && target->longest < CS_TIME_MAX;
         cs_csv_text(out, cs_story_name(target->subject));
         cs_csv_text(out, target->kind == CS_TARGET_DATA ? "data loss" : "outage");
         cs_csv_text(out, cs_failure_types[target->after].wire);
@@ -200,7 +200,7 @@ bool cs_format_targets_csv(const struct cs_report *report, const struct cs_repor
         } else {
             cs_csv_text(out, NULL);
         }
-        cs_csv_text(out, results[target->overall]);
+        cs_csv_text(out, results[target->verdict]);
         cs_csv_number(out, (int64_t)target->met);
         cs_csv_number(out, (int64_t)target->runs);
         cs_csv_end(out);

@@ -362,7 +362,11 @@ static void targets_of(struct cs_text *out, const struct cs_report *report)
             cs_json_integer(out, "longest_us", target->longest);
         }
         cs_json_text(out, "verdict", cs_verdict_text(target->verdict));
-        cs_json_text(out, "verdictOfAllRuns", cs_verdict_text(target->overall));
+        cs_json_text(out, "verdictOfAllRuns", cs_verdict_text(target->verdict));
+        cs_json_text(out, "verdictOfThisRun", cs_verdict_text(target->of_run));
+        if (target->is_accepted) {
+            cs_json_flag(out, "failExpected", true);
+        }
         if (target->runs > 0) {
             cs_json_integer(out, "runsMet", (int64_t)target->met);
             cs_json_integer(out, "runsMissed", (int64_t)target->misses);

@@ -98,7 +98,7 @@ static void put_rows(struct cs_text *out, const struct cs_summary *summary)
         cs_json_text(out, "result",
                      row->target == NULL ? NULL : cs_target_verdict(report, row->target));
         if (row->target != NULL) {
-            enum cs_verdict verdict = row->target->overall;
+            enum cs_verdict verdict = row->target->verdict;
             cs_json_text(out, "tone",
                          tone_name(verdict == CS_VERDICT_FAIL   ? CS_INK_BAD
                                    : verdict == CS_VERDICT_PASS ? CS_INK_GOOD
@@ -179,8 +179,8 @@ static void put_table(struct cs_text *out, const struct cs_summary *summary)
         const struct cs_summary_service *row = &summary->services.list[i];
         const struct cs_target *target = row->target;
         bool affected = cs_is_harmed(report->story, &summary->services.harms, row->served);
-        bool met = target != NULL && target->overall == CS_VERDICT_PASS;
-        bool bad = (target != NULL && target->overall == CS_VERDICT_FAIL) ||
+        bool met = target != NULL && target->verdict == CS_VERDICT_PASS;
+        bool bad = (target != NULL && target->verdict == CS_VERDICT_FAIL) ||
                    cs_doc_is_still_out(row->served);
         cs_json_begin(out, NULL, "{");
         cs_json_text(out, "id", row->served->told->id);

@@ -96,7 +96,7 @@ static const struct cs_expected *expected_of(const struct cs_suite_case *whole,
 {
     bool is_expectation = strcmp(problem->kind, "expectation") == 0 ||
                           strcmp(problem->kind, "undecided") == 0;
-    for (size_t i = 0; i < whole->n_expected && is_expectation; i++) {
+    for (size_t i = 0; i < whole->n_expected && is_expectation && !problem->counts_runs; i++) {
         if (cs_same_text(whole->expected[i].id, problem->id)) {
             return &whole->expected[i];
         }

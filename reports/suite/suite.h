@@ -31,6 +31,7 @@ struct cs_problem {
     size_t n_causes;
     const char *lines;   /* printed as they are, such as a difference; NULL */
     size_t runs;         /* of several runs, those that had it; 0: of one */
+    bool counts_runs;    /* its sentence says how many repetitions miss a target */
     const char *same_as; /* the earlier test case that has the same problem; NULL (findings.h) */
 };
 
@@ -94,6 +95,11 @@ struct cs_suite_case {
     uint64_t bytes_digest, story_digest;
     size_t expectations, rules; /* how many were met, and passed */
     size_t untested;            /* targets without their failure, beside what was tested */
+    const struct cs_case_target {
+        const char *text; /* what it asks for, as a clause, with the file of its design */
+        bool is_tested;
+    } * targets; /* only with --require-targets */
+    size_t n_targets;
     enum cs_golden_state golden;
     const char *golden_file; /* NULL: not compared */
     const char *golden_diff; /* the difference that --update wrote; NULL */

@@ -31,7 +31,8 @@ void cs_weak_add_verdict(const struct cs_weak_layout *layout)
 {
     static const enum cs_ink inks[] = {[CS_TARGET_NONE] = CS_INK_PLAIN,
                                        [CS_TARGET_MET] = CS_INK_GOOD,
-                                       [CS_TARGET_MISSED] = CS_INK_BAD};
+                                       [CS_TARGET_MISSED] = CS_INK_BAD,
+                                       [CS_TARGET_UNDECIDED] = CS_INK_DOUBT};
     cs_weak_add_text(layout, CS_INK_BAD,
                      layout->paper == NULL ? layout->summary->fails_check : NULL);
     cs_weak_add_text(layout, CS_INK_BAD, layout->summary->always_out);

@@ -232,8 +232,10 @@ static void put_changes(struct cs_text *out, const struct cs_weak_summary *summa
     cs_json_text(out, "noChanges", summary->no_changes);
 }
 
-static const char *const verdicts[] = {
-    [CS_TARGET_NONE] = "no targets", [CS_TARGET_MET] = "met", [CS_TARGET_MISSED] = "missed"};
+static const char *const verdicts[] = {[CS_TARGET_NONE] = "no targets",
+                                       [CS_TARGET_MET] = "met",
+                                       [CS_TARGET_MISSED] = "missed",
+                                       [CS_TARGET_UNDECIDED] = "undecided"};
 
 void cs_weak_json_common(struct cs_text *out, const struct cs_common_excess *common)
 {
@@ -255,7 +257,6 @@ static void put_verdict(struct cs_text *out, const struct cs_weak_subject *subje
     cs_json_text(out, "label", cs_failure_types[verdict->type].label);
     cs_json_text(out, "verdict", verdicts[verdict->result]);
     cs_json_flag(out, "narrow", verdict->is_narrow);
-    cs_json_count(out, "serversWithoutVideo", verdict->dark_servers);
     cs_json_tasks(out, verdict->tasks);
     cs_json_text(out, "text", it->text);
     put_real(out, "limit_us", (double)verdict->limit, verdict->limit > 0);
@@ -438,6 +439,9 @@ static void put_counts(struct cs_text *out, const struct cs_weak_points *points)
     cs_json_count(out, "services", points->n_targets);
     cs_json_count(out, "missedBy", points->n_missed);
     put_texts(out, "notChecked", points->unchecked, points->n_unchecked);
+    if (points->n_undecided > 0) {
+        put_texts(out, "undecided", points->undecided, points->n_undecided);
+    }
     if (points->n_untested > 0) {
         put_texts(out, "notTested", points->untested, points->n_untested);
     }

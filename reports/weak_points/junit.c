@@ -125,7 +125,18 @@ static void add_losses(struct cs_junit *junit, const struct cs_weak_summary *sum
         }
         cs_junit_add_case(junit, &test);
     }
-    if (points->n_losses > 0) {
+    for (size_t i = 0; i < points->n_undecided; i++) {
+        const char *message = CS_WEAK_SAY(&summary->words, CS_T_WEAK_LOSS_UNDECIDED,
+                                          {"list", points->undecided[i]});
+        cs_junit_add_case(
+            junit, &(struct cs_junit_case){.classname = points->file,
+                                           .name = points->undecided[i],
+                                           .outcome = CS_JUNIT_FAILURE,
+                                           .type = "undecided",
+                                           .message = message,
+                                           .text = escaped(summary->words.arena, &message, 1)});
+    }
+    if (points->n_losses + points->n_undecided > 0) {
         cs_junit_end_suite(junit, "Data loss", NULL);
     }
 }

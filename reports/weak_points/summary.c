@@ -576,13 +576,24 @@ static void select_targets(struct cs_weak_summary *summary)
     if (points->n_missed > 0) {
         text = CS_T_WEAK_TARGETS_MISSED;
     } else if (points->n_targets > 0) {
-        text = unchecked + points->n_losses > 0 ? CS_T_WEAK_TARGETS_MET_BUT : CS_T_WEAK_TARGETS_MET;
+        text = unchecked + points->n_losses + points->n_undecided > 0 ? CS_T_WEAK_TARGETS_MET_BUT
+                                                                      : CS_T_WEAK_TARGETS_MET;
     }
     summary->targets = CS_WEAK_SAY(
         &summary->words, text, {"count", whole(summary, points->n_missed)},
         {"all", whole(summary, judged)}, {"numbers", say_numbers(summary, rows, count)});
     if (points->n_losses > 0) {
         select_loss(summary);
+    }
+    if (points->n_undecided > 0) {
+        const char *open = CS_WEAK_SAY(
+            &summary->words, CS_T_WEAK_LOSS_UNDECIDED,
+            {"list", cs_weak_join(&summary->words, points->undecided, points->n_undecided,
+                                  MOST_NAMED, ", ")});
+        summary->targets = points->n_targets + points->n_losses == 0
+                               ? open
+                               : cs_arena_printf(summary->words.arena, "%s %s", summary->targets,
+                                                 open);
     }
     if (unchecked > 0) {
         summary->targets = CS_WEAK_SAY(

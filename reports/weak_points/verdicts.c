@@ -44,7 +44,6 @@ const char *cs_weak_verdict(const struct cs_weak_words *words,
                             const struct cs_single_standing *verdict, const char *outage)
 {
     const enum cs_fixed_text text = verdict->result == CS_TARGET_MISSED ? CS_T_WEAK_IS_MISSED
-                                    : verdict->dark_servers > 0         ? CS_T_WEAK_IS_PARTLY
                                     : verdict->is_narrow                ? CS_T_WEAK_IS_NARROW
                                     : verdict->result == CS_TARGET_MET  ? CS_T_WEAK_IS_MET
                                     : verdict->limit > 0                ? CS_T_WEAK_IS_UNTESTED
@@ -52,20 +51,17 @@ const char *cs_weak_verdict(const struct cs_weak_words *words,
     if (verdict->result == CS_TARGET_MET && verdict->takes_control_room) {
         outage = CS_WEAK_SAY(words, CS_T_WEAK_ELSEWHERE, {"outage", outage});
     }
-    return CS_WEAK_SAY(words, text, {"outage", outage},
-                       {"count", cs_say_whole(words->arena, verdict->dark_servers)});
+    return CS_WEAK_SAY(words, text, {"outage", outage});
 }
 
 static struct cs_weak_judgement judgement_of(const struct cs_weak_summary *summary,
-                                             const struct cs_single_standing *verdict,
-                                             bool is_video)
+                                             const struct cs_single_standing *verdict)
 {
     const struct cs_weak_words *words = &summary->words;
     struct cs_weak_judgement it = {
         .verdict = verdict,
-        .outage = words->language->texts[verdict->is_always_out ? CS_T_WEAK_NEVER_WORKS
-                                         : is_video             ? CS_T_WEAK_NEVER_ALL_VIDEO
-                                                                : CS_T_NO_OUTAGE]};
+        .outage = words->language
+                      ->texts[verdict->is_always_out ? CS_T_WEAK_NEVER_WORKS : CS_T_NO_OUTAGE]};
     if (verdict->outage != NULL) {
         it.outage = cs_weak_bounded(words, verdict, cs_weak_worst(words, verdict->outage));
         it.row = row_with(summary, verdict->failure);
@@ -93,8 +89,7 @@ static void judge(const struct cs_weak_summary *summary, struct cs_weak_judged *
         const struct cs_single_standing *verdict =
             &judged->subject->verdicts[i % CS_AFTER_MAINTENANCE];
         if (verdict->n_failures > 0) {
-            judged->types[judged->n_types++] = judgement_of(
-                summary, verdict, cs_service_class_of(judged->subject->id) == CS_SERVICE_VIDEO);
+            judged->types[judged->n_types++] = judgement_of(summary, verdict);
             is_uniform = is_uniform && (verdict->limit == 0 || judged->limit == 0 ||
                                         verdict->limit == judged->limit);
             judged->limit = verdict->limit > 0 ? verdict->limit : judged->limit;
@@ -125,7 +120,7 @@ static enum cs_ink ink_of(const struct cs_weak_judgement *judgement)
     static const enum cs_ink inks[] = {[CS_TARGET_NONE] = CS_INK_FAINT,
                                        [CS_TARGET_MET] = CS_INK_GOOD,
                                        [CS_TARGET_MISSED] = CS_INK_BAD};
-    return judgement->verdict->dark_servers > 0 ? CS_INK_DOUBT : inks[judgement->verdict->result];
+    return inks[judgement->verdict->result];
 }
 
 static const char *with_limit(const struct cs_weak_words *words, const char *text, cs_time limit)

@@ -104,57 +104,21 @@ static cs_time longest_downtime(const struct cs_outages *outages)
     return most;
 }
 
-static bool is_outage_target(const struct cs_expect_verdict *verdict)
-{
-    return verdict->expect != NULL && verdict->tested &&
-           cs_same_text(verdict->expect->what, "target-outage");
-}
-
-/* The targets that the procedure's own run tests, at the places of their expectations. */
-static struct cs_procedure_target *targets_of(struct cs_arena *arena,
-                                              const struct cs_judgement *judgement)
-{
-    struct cs_procedure_target *targets = CS_NEW_ARRAY(arena, struct cs_procedure_target,
-                                                       judgement->expectation_count + 1);
-    for (size_t i = 0; i < judgement->expectation_count; i++) {
-        const struct cs_expect_verdict *verdict = &judgement->expectations[i];
-        if (is_outage_target(verdict)) {
-            targets[i] = (struct cs_procedure_target){.subject = verdict->expect->subject,
-                                                      .limit = verdict->expect->value,
-                                                      .longest = verdict->measured};
-        }
-    }
-    return targets;
-}
-
-/* Repeats the procedure, for its targets and for the downtime to plan for: the upper end of the
+/* Repeats the procedure, for the downtime to plan for: the upper end of the
  * range of the service that is down longest. */
 static void repeat(struct cs_arena *arena, const struct cs_scenario *scenario,
-                   struct cs_run_options options, const struct cs_story *own,
-                   struct cs_advice *advice)
+                   struct cs_run_options options, struct cs_advice *advice)
 {
     enum { RUNS = 100, ABOVE = 5 };
     const struct cs_replications all = cs_replications_of(arena, scenario, options);
-    const struct cs_judgement *judgement = cs_oracle_judge(arena, own->trace);
-    struct cs_procedure_target *targets = targets_of(arena, judgement);
     cs_time totals[RUNS];
     for (uint32_t i = 0; i < RUNS; i++) {
         struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
         const struct cs_outages *outages = cs_outages_of_users(
             cs_story_new(scratch, cs_replication_trace(scratch, &all, i)));
         totals[i] = longest_downtime(outages);
-        for (size_t k = 0; k < judgement->expectation_count; k++) {
-            const struct cs_served *served = cs_served_find(outages, targets[k].subject);
-            targets[k].runs++;
-            targets[k].misses += served != NULL && served->longest > targets[k].limit;
-        }
         cs_arena_free(scratch);
     }
-    for (size_t k = 0; k < judgement->expectation_count; k++) {
-        targets[advice->n_targets] = targets[k];
-        advice->n_targets += targets[k].subject != NULL;
-    }
-    advice->targets = targets;
     qsort(totals, RUNS, sizeof *totals, cs_compare_times);
     const cs_time planned = totals[RUNS - 1 - ABOVE];
     advice->planned = planned > advice->after ? planned : advice->after;
@@ -191,7 +155,7 @@ bool cs_advise_procedure(const struct cs_advised_run *run, const struct cs_evide
     advice->service = log_in->told->id;
     advice->before = log_in->total;
     advice->after = cs_served_find(outages, log_in->told->id)->total;
-    repeat(e->arena, scenario, run->options, story, advice);
+    repeat(e->arena, scenario, run->options, advice);
     advice->effect = CS_FILLED(e->arena, cs_advice_language(), CS_T_PROCEDURE_EFFECT,
                                {"span", cs_advice_span(story, advice->after)},
                                {"most", cs_advice_span(story, advice->planned)});

@@ -31,14 +31,6 @@ struct cs_advice_worst {
     bool missed;     /* these failures still miss a target, of any service */
 };
 
-/* How a target for outages fares with a procedure. */
-struct cs_procedure_target {
-    const char *subject; /* "client/Log in" */
-    cs_time limit;
-    cs_time longest;     /* outage of the run that `after` is of */
-    size_t misses, runs; /* so many of its repetitions missed the target */
-};
-
 enum cs_advice_kind {
     CS_ADVICE_CHANGE, /* was simulated, and reduces the downtime */
     /* A value is assumed, and whether a target is met depends on it. `before` and `after` are the
@@ -74,8 +66,6 @@ struct cs_advice {
     const char *service;
     cs_time before, after; /* its total downtime in the run (campaign: a year) */
     cs_time planned;       /* of a procedure: no service has more in 19 of 20 runs */
-    const struct cs_procedure_target *targets; /* of a procedure: those that apply to it */
-    size_t n_targets;
     /* Of a run: the service is unavailable at its end without the change; also with it. */
     bool lasted, still_lasts;
     /* The figures are of this repetition, which misses a target that the run itself meets. */

@@ -74,18 +74,12 @@ static bool loses_data(const struct cs_story *story)
     return cs_harm_to(&harms, CS_HARM_TO_DATA) != NULL;
 }
 
-static bool is_target(const struct cs_expect_verdict *verdict)
-{
-    return verdict->expect != NULL &&
-           strncmp(verdict->expect->what, "target-", strlen("target-")) == 0;
-}
-
 static size_t targets_missed(const struct cs_judgement *judgement)
 {
     size_t count = 0;
     for (size_t i = 0; i < judgement->expectation_count; i++) {
         const struct cs_expect_verdict *it = &judgement->expectations[i];
-        count += is_target(it) && it->verdict == CS_VERDICT_FAIL;
+        count += it->is_target && it->of_run == CS_VERDICT_FAIL;
     }
     return count;
 }
@@ -94,7 +88,7 @@ static size_t targets_missed(const struct cs_judgement *judgement)
  * role stays Failed is no reason against a change that prevents it. */
 static bool is_limit(const struct cs_expect_verdict *verdict)
 {
-    return is_target(verdict) ||
+    return verdict->is_target ||
            (verdict->expect != NULL && (strcmp(verdict->expect->what, "outage-at-most") == 0 ||
                                         strcmp(verdict->expect->what, "loss-at-most") == 0));
 }
@@ -128,13 +122,13 @@ static void compare_verdicts(const struct cs_judgement *before, const struct cs_
         const struct cs_expect_verdict *was = &before->expectations[i];
         const struct cs_expect_verdict *is = counterpart(after, was, &next);
         bool passes = is != NULL && is->verdict == CS_VERDICT_PASS;
-        worse = was->verdict == CS_VERDICT_PASS && !passes && is_limit(was);
-        if (worse && trial->candidate->remedy == CS_R_RUNBOOK && is_target(was) &&
+        worse = was->of_run == CS_VERDICT_PASS && !passes && is_limit(was);
+        if (worse && trial->candidate->remedy == CS_R_RUNBOOK && was->is_target &&
             !cs_is_outage_target(was)) {
             trial->trades_data = true;
             worse = false;
         }
-        trial->fixes += was->verdict == CS_VERDICT_FAIL && passes && is_target(was);
+        trial->fixes += was->of_run == CS_VERDICT_FAIL && passes && was->is_target;
     }
     for (size_t i = 0; !worse && i < after->rule_count; i++) {
         worse = after->rules[i].verdict == CS_VERDICT_FAIL && !after->rules[i].fail_expected &&
@@ -158,7 +152,7 @@ static bool is_near_limit(const struct cs_judgement *judgement)
     bool is_near = false;
     for (size_t i = 0; i < judgement->expectation_count; i++) {
         const struct cs_expect_verdict *it = &judgement->expectations[i];
-        is_near |= is_target(it) && it->verdict == CS_VERDICT_PASS &&
+        is_near |= it->is_target && it->of_run == CS_VERDICT_PASS &&
                    it->measured > it->expect->value / 4 * 3;
     }
     return is_near;

@@ -9,7 +9,7 @@
 #include "study/advice/prices.h"
 #include "study/advice/trials.h"
 #include "study/evaluation/evaluation.h"
-#include "study/years/rare_misses.h"
+#include "study/evaluation/limits.h"
 
 enum {
     SAMPLE = 10, /* where the table can't screen, so many times fewer years do … */
@@ -45,14 +45,12 @@ static const struct cs_effort by_years = {.downtime = CS_BY_YEARS, .may_split = 
 
 /* ---- Subjects ---- */
 
-/* Whether the subject misses a target with the failure rates as they are, or may do so. A limit
- * that only overlapping failures exceed is no reason to buy anything. */
+/* Whether the subject misses a target with the failure rates as they are, or may do so. */
 static bool is_open(const struct cs_sizing_service *subject)
 {
-    bool is = subject->target.result == CS_TARGET_UNDECIDED;
+    bool is = cs_target_standing(subject, CS_SIZING_AVAILABILITY) == CS_STANDING_UNDECIDED;
     for (enum cs_sizing_target_kind kind = 0; kind < CS_SIZING_TARGET_KINDS; kind++) {
-        is |= cs_target_standing(subject, kind) == CS_STANDING_MISSED &&
-              !cs_is_missed_by_overlaps(subject, kind);
+        is |= cs_target_standing(subject, kind) == CS_STANDING_MISSED;
     }
     return is;
 }
@@ -238,12 +236,12 @@ static void compare_services(const struct advisor *advisor, struct cs_trial *tri
         }
         trial->spoils = cs_wins_target(before, after, CS_SIZING_AVAILABILITY);
         const enum cs_sizing_standing standing = cs_target_standing(after, CS_SIZING_AVAILABILITY);
-        if (standing == CS_STANDING_MET_UNCERTAIN || standing == CS_STANDING_MET_UNLIKELY) {
+        if (standing == CS_STANDING_MET_UNCERTAIN || standing == CS_STANDING_UNLIKELY) {
             trial->doubt = fmax(trial->doubt,
                                 1.0 - cs_judged(after, CS_SIZING_AVAILABILITY)->target.chance);
         }
         for (enum cs_sizing_target_kind kind = 0; kind < CS_SIZING_TARGET_KINDS; kind++) {
-            trial->overlaps |= cs_is_missed_by_overlaps(after, kind);
+            trial->overlaps |= cs_is_met_but_exceeded(after, kind);
             trial->fixes += cs_wins_target(after, before, kind);
         }
     }
@@ -272,11 +270,14 @@ static bool confirm_option(const struct advisor *advisor, struct option *option)
     const struct cs_evaluation *it = cs_evaluate(advisor->arena, &advisor->confirming,
                                                  advisor->source, trial->candidate->changes,
                                                  by_years, workers);
-    if (it == NULL || !cs_rare_misses_explain(advisor->source, trial->candidate->changes,
-                                              trial->scenario, workers, cs_full_sizing(it))) {
+    if (it == NULL) {
         return false;
     }
-    trial->sizing = it->sizing;
+    struct cs_sizing *sizing = cs_full_sizing(it);
+    if (!cs_limits_judge(advisor->arena, trial->scenario, workers, sizing)) {
+        return false;
+    }
+    trial->sizing = sizing;
     const bool has_same_failures = cs_same_text(it->sizing->method, advisor->sizing->method) &&
                                    it->sizing->warm_up_us == advisor->sizing->warm_up_us;
     compare_services(advisor, trial, has_same_failures);

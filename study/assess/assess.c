@@ -157,6 +157,14 @@ static const struct cs_goal_standing *judge_services(const struct cs_search *sea
         downtimes[s] = own_downtime(it->sizing, each.subjects[s].id);
     }
     cs_stand_in_years(&each, downtimes, judged.standings);
+    for (size_t g = 0; g < each.count; g++) {
+        if (each.list[g].kind == CS_GOAL_AVAILABILITY) {
+            const char *service = each.subjects[each.list[g].subject].id;
+            const struct cs_sizing_service *own = cs_sizing_find(cs_full_sizing(it), service);
+            cs_set_likely(&judged.standings[g], &each.list[g],
+                          cs_likely_downtime(own->alike != NULL ? own->alike : own));
+        }
+    }
     struct cs_workers workers = search->workers;
     workers.memo = it->memo;
     const struct cs_single_trial trial = {it->scenario, it->table, false, &workers};

@@ -75,14 +75,20 @@ const struct cs_causes *cs_causes_of(struct cs_arena *arena, const struct cs_goa
     return all;
 }
 
-static double yearly(const struct cs_weak_failure *failure, const struct cs_weak_outage *outage)
+/* Live video counts for the cameras of `recording`. */
+static double yearly(const struct cs_weak_search *table, const struct cs_weak_failure *failure,
+                     const struct cs_weak_outage *outage, const struct cs_weak_service *recording)
 {
-    return outage->downtime_per_year * (double)cs_times_for(failure, outage->service);
+    return outage->service->rank == CS_SERVICE_VIDEO && outage->service->target != NULL &&
+                   cs_spares_cameras(table, failure, recording)
+               ? 0.0
+               : outage->downtime_per_year * (double)cs_times_for(failure, outage->service);
 }
 
 /* `sums` are by service of the table. */
 static struct cs_causes causes_in_table(struct cs_arena *arena, const struct cs_subject *subject,
-                                        const struct cs_weak_search *table, const double *sums)
+                                        const struct cs_weak_search *table, const double *sums,
+                                        const struct cs_weak_service *recording)
 {
     size_t worst = table->n_services;
     for (size_t s = 0; s < table->n_services; s++) {
@@ -98,10 +104,12 @@ static struct cs_causes causes_in_table(struct cs_arena *arena, const struct cs_
         const struct cs_weak_failure *failure = &table->failures[i];
         for (size_t k = 0; k < failure->n_outages; k++) {
             const struct cs_weak_outage *it = &failure->outages[k];
-            if (it->service == &table->services[worst] && it->downtime_per_year > 0.0) {
+            const double us = it->service == &table->services[worst]
+                                  ? yearly(table, failure, it, recording)
+                                  : 0.0;
+            if (us > 0.0) {
                 add_cause(arena, table->singles[i].failure->hazard,
-                          (struct cs_cause_kind){failure->title, yearly(failure, it), HUGE_VAL},
-                          &causes);
+                          (struct cs_cause_kind){failure->title, us, HUGE_VAL}, &causes);
             }
         }
     }
@@ -111,6 +119,7 @@ static struct cs_causes causes_in_table(struct cs_arena *arena, const struct cs_
 const struct cs_causes *cs_causes_in_table(struct cs_arena *arena, const struct cs_goals *goals,
                                            const struct cs_weak_search *table)
 {
+    const struct cs_weak_service *recording = cs_worst_recording(table);
     double *sums = CS_NEW_ARRAY(arena, double, table->n_services + 1);
     for (size_t s = 0; s < table->n_services; s++) {
         sums[s] = table->services[s].is_always_out ? (double)CS_YEAR : 0.0;
@@ -118,12 +127,13 @@ const struct cs_causes *cs_causes_in_table(struct cs_arena *arena, const struct 
     for (const struct cs_weak_failure *it = table->failures; it < table->failures + table->count;
          it++) {
         for (size_t k = 0; k < it->n_outages; k++) {
-            sums[it->outages[k].service - table->services] += yearly(it, &it->outages[k]);
+            sums[it->outages[k].service - table->services] += yearly(table, it, &it->outages[k],
+                                                                     recording);
         }
     }
     struct cs_causes *all = CS_NEW_ARRAY(arena, struct cs_causes, goals->n_subjects + 1);
     for (size_t s = 0; s < goals->n_subjects; s++) {
-        all[s] = causes_in_table(arena, &goals->subjects[s], table, sums);
+        all[s] = causes_in_table(arena, &goals->subjects[s], table, sums, recording);
     }
     return all;
 }

@@ -2,6 +2,7 @@
 #include "study/evaluation/evaluation.h"
 
 #include "study/evaluation/failures/screen.h"
+#include "study/evaluation/limits.h"
 #include "study/evaluation/remembered.h"
 #include "study/faults/unrated.h"
 
@@ -260,6 +261,9 @@ const struct cs_evaluation *cs_evaluate(struct cs_arena *arena,
         cs_judged_keep(of_judged, goals, it->judged);
     }
     set_downtime(arena, goals, it->causes, it);
+    if (!is_screening) {
+        cs_limits_enter(arena, goals, it->judged.standings, it->years->sizing);
+    }
     it->result = cs_worst_result(it->judged.standings, goals->count);
     return it;
 }

@@ -42,7 +42,7 @@ static inline bool cs_is_nearer(const struct cs_single_standing *from,
 
 /* How a design stands with a goal. */
 struct cs_goal_standing {
-    enum cs_target_result result; /* MET, MISSED or UNDECIDED; NONE: nothing tests it */
+    enum cs_target_result result; /* with the design's own failure rates; see cs_verdict_on */
     struct cs_estimate value;     /* in the unit of `allowed`; of single failures the worst */
     /* Of an availability that isn't missed: the downtime that half of the plausible cases don't
      * exceed, and whether that is too much. 0 and false in a screening. */
@@ -66,6 +66,12 @@ static inline bool cs_is_likely_met(const struct cs_goal_standing *standing)
 static inline bool cs_is_probably_missed(const struct cs_goal_standing *standing)
 {
     return standing->result == CS_TARGET_MET && standing->is_unlikely;
+}
+
+/* The verdict that results and exit statuses have. CS_TARGET_NONE: it is not tested. */
+static inline enum cs_target_result cs_verdict_on(const struct cs_goal_standing *standing)
+{
+    return cs_likely_result(standing->result, standing->is_unlikely);
 }
 
 /* Whether the goal is missed only where no server can help. */
@@ -93,16 +99,6 @@ struct cs_causes {
     struct cs_cause_kind *kinds;    /* the largest first */
     size_t count;
 };
-
-/* Whether a limit for video is met only for some cameras. */
-static inline bool cs_leaves_cameras_dark(const struct cs_goal_standing *standings, size_t count)
-{
-    bool does = false;
-    for (size_t g = 0; g < count; g++) {
-        does = does || standings[g].all.dark_servers > 0;
-    }
-    return does;
-}
 
 static inline size_t cs_count_likely_met(const struct cs_goal_standing *standings, size_t count)
 {

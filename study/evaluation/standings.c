@@ -257,6 +257,18 @@ static bool counts_itself(const struct cs_weak_failure *failure, const struct cs
            failure->stands_for == 1;
 }
 
+/* The part of a mark's misses that spares the `worst` service or, of live video, the `cameras`. */
+static double rate_for_others(const struct cs_weak_search *search, const struct mark *mark,
+                              const struct cs_weak_failure *failure,
+                              const struct cs_weak_service *worst,
+                              const struct cs_weak_service *cameras)
+{
+    if (cameras != NULL && mark->per_year > 0.0 && cs_spares_cameras(search, failure, cameras)) {
+        return mark->per_year;
+    }
+    return failure->is_common_cause ? 0.0 : mark->per_year - cs_missed_per_year(failure, worst);
+}
+
 static size_t mark_outages(const struct cs_weak_search *search, const struct cs_subject *subject,
                            const struct cs_goal *goal, struct mark *marks)
 {
@@ -273,6 +285,10 @@ static size_t mark_outages(const struct cs_weak_search *search, const struct cs_
     for (enum cs_failure_type type = 0; type < CS_AFTER_TYPES; type++) {
         worst[type] = most_missed(search, subject->services, subject->n_services, type);
     }
+    const struct cs_weak_service *cameras = cs_service_class_of(subject->services[0]) ==
+                                                    CS_SERVICE_VIDEO
+                                                ? cs_worst_recording(search)
+                                                : NULL;
     for (size_t i = 0; is_served && i < search->count; i++) {
         const struct cs_weak_failure *failure = &search->failures[i];
         if (counts_itself(failure, subject)) {
@@ -280,11 +296,8 @@ static size_t mark_outages(const struct cs_weak_search *search, const struct cs_
             marks[count] = mark_of(failure, &own, goal);
         } else {
             marks[count] = mark_of(failure, subject, goal);
-            marks[count].of_others = failure->is_common_cause
-                                         ? 0.0
-                                         : marks[count].per_year -
-                                               cs_missed_per_year(failure,
-                                                                  worst[marks[count].type]);
+            marks[count].of_others = rate_for_others(search, &marks[count], failure,
+                                                     worst[marks[count].type], cameras);
         }
         if (is_always_out) {
             marks[count] = (struct mark){.title = "No failure",
@@ -319,6 +332,11 @@ static bool is_lost_with(const struct cs_design *design, const struct cs_weak_se
         return recorder->recorder.camera_site - 1 == domain;
     }
     bool is = false;
+    for (int i = 0; service->rank == CS_SERVICE_VIDEO && i < design->n_components; i++) {
+        if (design->components[i].recorder.camera_site - 1 == domain) {
+            return true;
+        }
+    }
     for (int i = 0; service->rank != CS_SERVICE_OTHER && i < design->n_components; i++) {
         const int computer = design->components[i].computer;
         if (design->components[i].type == CS_C_SMART_CLIENT && computer != CS_NONE) {
@@ -351,39 +369,6 @@ static const char *operators_lost(const struct cs_weak_search *search,
         }
     }
     return NULL;
-}
-
-/* Cameras that are off with their site don't count. */
-static void count_dark_servers(const struct cs_weak_search *search, size_t place, cs_time limit,
-                               struct cs_single_standing *standing)
-{
-    const struct cs_weak_failure *failure = &search->failures[place];
-    if (standing->result != CS_TARGET_MET || failure->spares_live_video ||
-        failure->is_common_cause) {
-        return;
-    }
-    size_t dark = 0;
-    for (size_t i = 0; i < failure->n_outages; i++) {
-        const struct cs_weak_outage *it = &failure->outages[i];
-        if (it->service->rank == CS_SERVICE_RECORDING && (it->lasts || it->longest > limit) &&
-            (failure->lost_domain == CS_NONE ||
-             !is_lost_with(search->scenario->design, it->service, failure->lost_domain))) {
-            dark++;
-        }
-    }
-    standing->dark_servers = dark > standing->dark_servers ? dark : standing->dark_servers;
-}
-
-static void find_partial_video(const struct cs_weak_search *search, const struct cs_goal *goal,
-                               struct cs_goal_standing *standing)
-{
-    for (size_t i = 0; goal->allowed > 0 && i < search->count; i++) {
-        const enum cs_failure_type type = cs_judged_type(&search->failures[i]);
-        if ((goal->types >> type & 1) != 0) {
-            count_dark_servers(search, i, goal->allowed, &standing->all);
-            count_dark_servers(search, i, goal->allowed, &standing->after[type]);
-        }
-    }
 }
 
 /* A limit for lost video also covers what is stored. Returns the number of marks that it adds. */
@@ -430,10 +415,6 @@ static void stand_in_outages(struct cs_arena *arena, const struct cs_goals *goal
             count += mark_recordings(arena, search->scenario->design,
                                      &goals->subjects[goal->subject], goal, &marks[count]);
             judge(arena, goals, g, marks, count, judged);
-            if (cs_service_class_of(goals->subjects[goal->subject].services[0]) ==
-                CS_SERVICE_VIDEO) {
-                find_partial_video(search, goal, &judged.standings[g]);
-            }
             judged.standings[g].operators_lost = operators_lost(
                 search, &goals->subjects[goal->subject], goal);
         }
@@ -586,9 +567,8 @@ struct cs_goal_standing *cs_standings_copy(struct cs_arena *arena,
 enum cs_target_result cs_worst_result(const struct cs_goal_standing *standings, size_t count)
 {
     enum cs_target_result worst = CS_TARGET_NONE;
-    for (size_t g = 0; g < count && worst != CS_TARGET_MISSED; g++) {
-        enum cs_target_result result = standings[g].result;
-        worst = result == CS_TARGET_MISSED || result > worst ? result : worst;
+    for (size_t g = 0; g < count; g++) {
+        worst = cs_worse_result(worst, standings[g].result);
     }
     return worst;
 }

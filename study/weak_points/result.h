@@ -111,9 +111,8 @@ struct cs_weak_failure {
     const char *part;           /* the name of what fails; NULL: several things do */
     const char *group;          /* of the heat map: "Cluster1", "Storage", "SQL Server" */
     bool planned;
-    bool is_common_cause;   /* it takes all of some redundant parts at once, and misses no limit */
-    bool passes;            /* it is known to need no repair */
-    bool spares_live_video; /* of the servers whose recording it stops */
+    bool is_common_cause; /* it takes all of some redundant parts at once, and misses no limit */
+    bool passes;          /* it is known to need no repair */
     enum cs_failure_type after;
     int lost_domain;   /* the place among the fault domains of one that loses power; CS_NONE */
     size_t stands_for; /* 1, or more for identical recording servers; 0: another stands for it */
@@ -153,10 +152,7 @@ struct cs_single_standing {
     size_t
         servers; /* the most that one failure leaves down until somebody acts, beyond the limit */
     bool takes_control_room; /* the worst failure does, so only the other ones are judged */
-    /* A limit for video counts only the loss of all of it. This is the most recording servers that
-     * one failure leaves without a replacement for longer than a limit that is met. */
-    size_t dark_servers;
-    double misses; /* a year, on the worst server, after the failures that have a rate */
+    double misses;           /* a year, on the worst server, after the failures that have a rate */
     struct cs_common_excess common;
     bool loses_recordings; /* the worst failure destroys the only copy of a server's recordings */
     /* The worst in the table, as long as that exists; NULL: no failure interrupts the service. */
@@ -329,6 +325,8 @@ struct cs_weak_points {
     const char *backups;          /* advice to back up as often as these targets need; NULL: none */
     const char *const *unchecked; /* the other targets, as noun phrases */
     size_t n_unchecked;
+    const char **undecided; /* the names whose loss of data depends on unknown backups */
+    size_t n_undecided;
     const char **untested; /* those of them that are about single failures */
     size_t n_untested;
     const char *operators; /* where they are assumed to sit, in sentences; NULL: that is known */

@@ -102,6 +102,7 @@ static enum cs_target_result overall_verdict(const struct cs_weak_points *points
         is_missed = is_missed || points->losses[i].is_missed;
     }
     return is_missed                                  ? CS_TARGET_MISSED
+           : points->n_undecided > 0                  ? CS_TARGET_UNDECIDED
            : points->n_targets + points->n_losses > 0 ? CS_TARGET_MET
                                                       : CS_TARGET_NONE;
 }
@@ -115,6 +116,7 @@ void cs_verdicts_find(const struct cs_weak_search *search, struct cs_weak_points
     const char **unchecked = CS_NEW_ARRAY(arena, const char *, room);
     struct cs_weak_loss *losses = CS_NEW_ARRAY(arena, struct cs_weak_loss, room);
     points->untested = CS_NEW_ARRAY(arena, const char *, room);
+    points->undecided = CS_NEW_ARRAY(arena, const char *, room);
     for (size_t i = 0; i < search->asked.count; i++) {
         judge_outages(search, &search->asked.list[i], &search->subjects[i]);
         bool any = false;
@@ -132,7 +134,9 @@ void cs_verdicts_find(const struct cs_weak_search *search, struct cs_weak_points
     CS_ASSERT(is_whole);
     for (size_t g = 0; g < goals.count; g++) {
         const char *open = say_unchecked(search, &goals, g, judged.standings[g].result);
-        if (open == NULL && goals.list[g].kind == CS_GOAL_DATA_LOSS) {
+        if (judged.standings[g].result == CS_TARGET_UNDECIDED) {
+            points->undecided[points->n_undecided++] = goals.subjects[goals.list[g].subject].name;
+        } else if (open == NULL && goals.list[g].kind == CS_GOAL_DATA_LOSS) {
             losses[points->n_losses++] = loss_of(search, &goals, g, &judged.standings[g]);
         } else if (open != NULL) {
             unchecked[points->n_unchecked++] = open;

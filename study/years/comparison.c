@@ -2,6 +2,7 @@
 #include "study/years/comparison.h"
 
 #include "campaign/pooling.h"
+#include "study/evaluation/limits.h"
 #include "study/faults/unrated.h"
 #include "study/years/replications.h"
 
@@ -82,6 +83,9 @@ static void add_results(struct cs_arena *arena, const struct comparing *all,
         cs_sizing_add_left_out(arena, campaign->scenario->design, sizing);
         result->agree = cs_years_judge(arena, campaign, (struct cs_memo){0}, sizing) &&
                         result->agree;
+        result->interrupted = result->interrupted ||
+                              !cs_limits_judge(arena, all->designs[i].scenario, &all->plan->workers,
+                                               sizing);
         sizing->reason = cs_reason_of_method(arena, all->plan, campaign, tally,
                                              all->designs[i].seen);
         comparison->designs[i] = result->designs[i] = sizing;

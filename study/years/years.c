@@ -14,6 +14,7 @@
 #include "models/actions/hazards.h"
 #include "reports/language/outcome/story.h"
 #include "study/control_room.h"
+#include "study/evaluation/limits.h"
 #include "study/faults/unrated.h"
 #include "study/runbook.h"
 #include "study/years/enough.h"
@@ -142,6 +143,12 @@ static bool has_other_order(const struct cs_years *years, const char *version)
     return has && strncmp(version, "1.", 2) == 0 && strtol(version + 2, NULL, 10) <= 2;
 }
 
+/* Version 1 counted only the loss of all video, also for a target. */
+static bool has_other_video(const struct cs_years *years, const char *version)
+{
+    return years->campaign->camera != CS_NONE && strncmp(version, "1.", 2) == 0;
+}
+
 bool cs_years_take_foreign(struct cs_years *years, const struct cs_campaign_part *part)
 {
     struct cs_campaign_part *own = &years->part;
@@ -151,7 +158,8 @@ bool cs_years_take_foreign(struct cs_years *years, const struct cs_campaign_part
     }
     bool is_same = part->replications == own->replications &&
                    (part->design == own->design || part->design == 0);
-    if (!is_same || has_other_order(years, part->version) || !cs_years_take(years, part)) {
+    if (!is_same || has_other_order(years, part->version) ||
+        has_other_video(years, part->version) || !cs_years_take(years, part)) {
         return false;
     }
     own->version = part->version;
@@ -535,5 +543,7 @@ struct cs_sizing *cs_years_result(const struct cs_years *years, bool *agree)
     } else {
         *agree = cs_years_judge(years->arena, years->campaign, years->plan->workers.memo, sizing);
     }
+    sizing->lacks_verdicts = years->interrupted || !cs_limits_judge(years->arena, years->scenario,
+                                                                    &years->plan->workers, sizing);
     return sizing;
 }

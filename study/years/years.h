@@ -137,8 +137,8 @@ const char *cs_reason_of_method(struct cs_arena *arena, const struct cs_plan_of_
                                 const struct cs_campaign *campaign, const struct cs_tally *tally,
                                 uint64_t seen);
 
-/* Adds the design's errors, the verdicts on its targets and the analytic cross-check to a result.
- * False when the cross-check disagrees. */
+/* Adds the design's errors, the verdicts on its availabilities and the analytic cross-check to a
+ * result. False when the cross-check disagrees. */
 CS_MUST_USE bool cs_years_judge(struct cs_arena *arena, const struct cs_campaign *campaign,
                                 struct cs_memo memo, struct cs_sizing *sizing);
 

@@ -10,15 +10,16 @@ Test(targets, what_is_sure_is_told_from_what_is_not)
     static const struct {
         double low, value, high, least, most; /* availability; the range of assumptions, or 0 */
         enum cs_target_result result;
+        bool is_uncertain;
     } rows[] = {
-        {0.9991, 0.9992, 0.9993, 0, 0, CS_TARGET_MET},
-        {0.9986, 0.9987, 0.9988, 0, 0, CS_TARGET_MISSED},
-        {0.9989, 0.9991, 0.9993, 0, 0, CS_TARGET_UNDECIDED},
-        {0.9991, 0.9992, 0.9993, 0.9990, 0.9997, CS_TARGET_MET},
-        {0.9991, 0.9992, 0.9993, 0.9970, 0.9997, CS_TARGET_UNCERTAIN},
-        {0.9986, 0.9987, 0.9988, 0.9970, 0.9989, CS_TARGET_MISSED},
-        {0.9986, 0.9987, 0.9988, 0.9970, 0.9995, CS_TARGET_UNCERTAIN},
-        {0.9989, 0.9991, 0.9993, 0.9970, 0.9997, CS_TARGET_UNDECIDED},
+        {0.9991, 0.9992, 0.9993, 0, 0, CS_TARGET_MET, false},
+        {0.9986, 0.9987, 0.9988, 0, 0, CS_TARGET_MISSED, false},
+        {0.9989, 0.9991, 0.9993, 0, 0, CS_TARGET_UNDECIDED, false},
+        {0.9991, 0.9992, 0.9993, 0.9990, 0.9997, CS_TARGET_MET, false},
+        {0.9991, 0.9992, 0.9993, 0.9970, 0.9997, CS_TARGET_MET, true},
+        {0.9986, 0.9987, 0.9988, 0.9970, 0.9989, CS_TARGET_MISSED, false},
+        {0.9986, 0.9987, 0.9988, 0.9970, 0.9995, CS_TARGET_MISSED, true},
+        {0.9989, 0.9991, 0.9993, 0.9970, 0.9997, CS_TARGET_UNDECIDED, false},
     };
     for (size_t i = 0; i < CS_LEN(rows); i++) {
         struct cs_sizing_service service = {
@@ -33,6 +34,7 @@ Test(targets, what_is_sure_is_told_from_what_is_not)
         cs_targets_judge(&sizing);
         cr_expect_eq(service.target.result, rows[i].result, "row %zu: %d", i,
                      service.target.result);
+        cr_expect_eq(service.target.is_uncertain, rows[i].is_uncertain, "row %zu", i);
         cr_expect_eq(service.target.years > 0, rows[i].result == CS_TARGET_UNDECIDED, "row %zu", i);
     }
 }

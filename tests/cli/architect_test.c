@@ -151,13 +151,14 @@ Test(architect, monitoring_is_work)
 
 #define UNLIKELY INIT "--template xprotect --target 'Log in=99.945%'; "
 
-Test(architect, a_target_that_most_cases_miss_is_not_ticked_and_keeps_its_status)
+Test(architect, a_target_that_most_cases_miss_is_undecided)
 {
-    expect_has(UNLIKELY ASSESS, 0, "Log-in probably misses its target (99.945 %).");
-    expect_is(ASSESS "--json | jq -c '[.verdict, .before.chance < 0.5, .after.chance >= 0.5]'", 0,
-              "[\"met\",true,true]\n");
-    expect_has(ASSESS "--forbid monitoring --budget 0", 0, "no allowed change improves that");
-    expect_has("@ campaign d.json --years 1000 --width 900", 0,
+    expect_has(UNLIKELY ASSESS, 4, "Log-in probably misses its target (99.945 %).");
+    expect_is(ASSESS "--json | jq -c '[.verdict, .before.givenTargets[0].result, .before.chance < "
+                     "0.5, .after.chance >= 0.5]'",
+              0, "[\"undecided\",\"undecided\",true,true]\n");
+    expect_has(ASSESS "--forbid monitoring --budget 0", 4, "no allowed change improves that");
+    expect_has("@ campaign d.json --years 1000 --width 900", 4,
                "Log-in probably misses its target");
 }
 

@@ -312,7 +312,7 @@ Test(cli, the_version_is_one_line)
 {
     struct outcome *outcome = shell("@ --version");
     cr_expect_eq(outcome->status, 0);
-    cr_expect(strncmp(outcome->out, "clustersim 1", 12) == 0 &&
+    cr_expect(strncmp(outcome->out, "clustersim 2", 12) == 0 &&
               strchr(outcome->out, '\n') == outcome->out + strlen(outcome->out) - 1);
     free(outcome);
 }

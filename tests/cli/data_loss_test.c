@@ -53,17 +53,17 @@ Test(data_loss, a_campaign_counts_what_no_backup_brings_back)
 {
     expect_has(DESIGN("", ON("S")) CAMPAIGN, 1, "once in 41 years");
     expect_has(DESIGN("", NO_BACKUPS) CAMPAIGN, 1, "once in 29 years");
-    expect_has(DESIGN("", ".") CAMPAIGN, 0, "never lost more");
+    expect_has(DESIGN("", ".") CAMPAIGN, 0, "meets its data loss target of 1 h");
 }
 
-Test(data_loss, what_nothing_in_a_campaign_tests_is_not_met)
+Test(data_loss, a_campaign_judges_data_loss_without_rates_but_not_without_backups)
 {
 #define NEVER(kind) ".Failures." kind ".Every = \"never\""
     expect_has(DESIGN("", "del(.SqlServer.Databases[].BackupInterval)") CAMPAIGN, 4,
-               "not tested: the design gives no BackupInterval");
+               "is undecided: the design gives no BackupInterval");
     expect_has(DESIGN("", NEVER("DiskFailure") "|" NEVER("StorageFailure") "|" NEVER(
                               "VolumeDamage") "|" NEVER("DatabaseDamage")) CAMPAIGN,
-               4, "not tested: no failure that loses data has a rate");
+               0, "after every single failure");
 }
 
 Test(data_loss, compare_does_not_choose_the_design_without_backups)

@@ -23,14 +23,13 @@ Test(first_reading, a_sweep_says_with_which_values_a_limit_is_exceeded)
               1, "1\n0\n");
 }
 
-Test(first_reading, a_sweep_tells_overlapping_failures_apart_as_a_campaign_does)
+Test(first_reading, a_sweep_judges_a_limit_after_single_failures_as_a_campaign_does)
 {
-    expect_is(
-        "@ init design d.json --template sql --target 'SQL Server=server 3m' >o; "
-        "for command in campaign 'sweep --vary OperatorReaction=5m,6m'; do "
-        "@ $command d.json --years 2000" WIDE
-        " | grep -c 'outages up to 3 min.*Missed only when several parts fail together'; done",
-        0, "1\n1\n");
+    expect_has("@ init design d.json --template sql --target 'SQL Server=server 3m' >o; @ campaign "
+               "d.json --years 2000" WIDE,
+               0, "Met after single failures; otherwise exceeded ");
+    expect_has("@ sweep d.json --vary OperatorReaction=5m,6m --years 2000 --require-targets" WIDE,
+               0, "Met, with every value");
 }
 
 Test(first_reading, a_what_if_has_one_headline_in_every_format)
@@ -182,14 +181,14 @@ Test(first_reading, a_rate_for_only_some_architectures_has_a_warning)
         1, "1\n0\n");
 }
 
-Test(first_reading, overlaps_are_not_blamed_if_a_single_failure_comes_close_to_the_limit)
+Test(first_reading, a_limit_that_single_failures_meet_narrowly_is_met)
 {
     expect_has(
         INIT("--template xprotect --nodes SRV --hosts 2 --hypervisor-ha") "@ campaign d.json "
                                                                           "--target 'Log in=server "
                                                                           "5m' --years 1000" WIDE
                                                                           " | head -1",
-        0, " years.\n");
+        0, "meets its target for server failure (5 min).\n");
 }
 
 Test(first_reading, a_sweep_counts_the_failure_rates_of_one_design)

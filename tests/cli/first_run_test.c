@@ -154,6 +154,6 @@ Test(first_run, says_how_many_runs_meet_the_target)
                                     "--target 'Log in=121s'");
     cr_expect_not_null(strstr(outcome->out, "Missed in 39 of 100 runs\n"), "%s", outcome->out);
     cr_expect_null(strstr(outcome->out, "is met"), "%s", outcome->out);
-    cr_expect_eq(outcome->status, 0, "the exit status is that of the first run");
+    cr_expect_eq(outcome->status, 1);
     free(outcome);
 }

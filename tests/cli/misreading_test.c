@@ -69,11 +69,11 @@ Test(misreading, a_choice_names_its_target_and_what_breaks_a_tie)
               0, "Failover pair | Standard\nbecause Milestone documents it\n");
 }
 
-Test(misreading, misses_by_overlaps_are_counted_apart)
+Test(misreading, a_limit_that_only_overlaps_exceed_is_not_counted_as_missed)
 {
     expect_is("@ init design d.json --template sql --hosts 2 --target '99.98%, server 3m' >o; "
               "@ campaign d.json --years 10000 --width 900 | grep -o '1 of 2 targets.*'",
-              0, "1 of 2 targets missed, and 1 more only when several parts fail together.\n");
+              0, "1 of 2 targets missed.\n");
 }
 
 Test(misreading, steps_count_the_targets_that_they_meet)
@@ -155,14 +155,6 @@ Test(misreading, a_takeover_that_waits_for_dns_says_so)
               "stays in the DNS cache\n");
 }
 
-Test(misreading, a_target_for_video_says_that_it_ignores_single_servers)
-{
-    expect_is(INIT "--recording-servers 4 >o; for t in 'Log in' 'Live and playback'; do " RUN
-                   "--fault 'PowerLoss REC2' --target \"$t=2m\" " FIND
-                   "'never lost entirely' | sort -u | wc -l; done",
-              0, "0\n1\n");
-}
-
 Test(misreading, the_loss_of_the_control_room_still_gets_advice_for_recording)
 {
     expect_is(TWO_SITES "@ weak-points d.json --single-only --jobs 1 --report r.md " FIND
@@ -208,32 +200,18 @@ Test(misreading, failed_video_storage_is_no_stopped_service)
 
 #define DARK "--rooms 2 --recording-servers 4 --target 'Live and playback=room 15m' "
 
-Test(misreading, a_limit_for_video_counts_the_servers_that_stay_dark)
+Test(misreading, a_limit_for_video_holds_for_every_camera)
 {
     expect_is("for more in '' '--standby-pool 4'; do " INIT DARK "$more --force >o; "
-              "@ weak-points d.json --single-only --jobs 1 --json | "
-              "jq '[.. | .serversWithoutVideo? // empty] | max'; done",
-              0, "2\n0\n");
-    expect_is(INIT DARK
-              "--force >o; @ assess d.json --set Targets.Recording=null --years 20 --forbid "
-              "architecture --width 900 | "
-              "grep -c -e 'Met only for some cameras: up to 2' -e '^Some cameras stay without'",
-              0, "2\n");
+              "@ weak-points d.json --single-only --jobs 1 --json | jq -r .summary.verdict; done",
+              0, "missed\nmet\n");
 }
 
 Test(misreading, a_new_design_with_a_limit_for_video_gets_standbys_for_all_cameras)
 {
-    expect_is(INIT DARK
-              ">o; @ assess d.json --years 20 --forbid architecture --save e.json >o; echo $?; "
-              "@ weak-points e.json --single-only --json | "
-              "jq '[.. | .serversWithoutVideo? // empty] | max'",
-              0, "1\n0\n");
-    expect_is(INIT DARK "--target Recording=1h >o; jq -c .Targets.Recording d.json", 0,
-              "{\"LongestOutage\":\"1h\"}\n");
-    expect_is(INIT "--sites 2 --recording-servers 2 --local-cameras "
-                   "--target 'Live and playback=site 1h, server 5m, 99%' >o; "
-                   "jq -c .Targets.Recording d.json",
-              0, "{\"Node\":\"5m\"}\n");
+    expect_is(INIT DARK ">o; jq -c '.Targets | keys' d.json", 0, "[\"Live and playback\"]\n");
+    expect_status("@ assess d.json --years 20 --forbid architecture --save e.json", 1);
+    expect_status("@ weak-points e.json --single-only --require-targets", 0);
 }
 
 #define LONG_DELAY "'Groups[App].Resources[App Service].RestartDelay=600000'"
@@ -360,11 +338,11 @@ Test(misreading, a_target_for_one_recorder_does_not_vanish)
 {
     expect_is(
         INIT
-        "--target 'Recording on REC1=room 1m' " DARK ">o; "
+        "--target 'Recording on REC1=room 1m' --target 'Recording=room 15m' " DARK ">o; "
         "jq -c '.Targets | keys_unsorted' d.json; @ check d.json 2>&1 | grep -c replaces; "
         "jq '.Targets |= (to_entries | reverse | from_entries)' d.json >e.json; "
         "@ check e.json --width 200 2>&1 | grep -c 'replaces the target for \"Recording on REC1\"'",
-        0, "[\"Live and playback\",\"Recording\",\"Recording on REC1\"]\n0\n1\n");
+        0, "[\"Recording\",\"Live and playback\",\"Recording on REC1\"]\n0\n1\n");
 }
 
 Test(misreading, nodes_that_leave_together_share_a_step)

@@ -52,14 +52,13 @@ Test(no_cluster, no_output_of_a_pair_names_the_placeholder)
 
 Test(no_cluster, a_target_on_the_placeholder_is_not_tested)
 {
-    expect_is(
-        PAIR
-        "IFS=; try() { @ $* d.json --target 'Cluster Group=1s' >o 2>&1; "
-        "echo $? $(tr -s '\\n ' ' ' <o | grep -c 'not tested'); }; "
-        "try run --runs 1 --fault 'PowerLoss N1' --require-targets; "
-        "try campaign --years 2 --target 'Log in=300d' --require-targets; try assess --years 2; "
-        "try weak-points --single-only --require-targets",
-        0, "4 1\n4 1\n4 1\n4 1\n");
+    expect_is(PAIR "IFS=; try() { @ $* d.json --target 'Cluster Group=1s' >o 2>&1; "
+                   "echo $? $(tr -s '\\n ' ' ' <o | grep -c 'not tested'); }; "
+                   "try run --runs 1 --fault 'PowerLoss N1' --require-targets; "
+                   "try campaign --years 2 --target 'Log in=300d' --require-targets; try assess "
+                   "--years 2 --require-targets; "
+                   "try weak-points --single-only --require-targets",
+              0, "4 1\n4 1\n4 1\n4 1\n");
 }
 
 Test(no_cluster, a_met_target_does_not_hide_one_that_is_not_tested)

@@ -95,6 +95,7 @@ Test(overlap, a_campaign_counts_a_failure_during_an_outage)
     "--set Failures.NetworkFailure.Every=1h --set Failures.NetworkFailure.Repair=60d "             \
     "--set 'Failures.StorageFailure.Every=exponential(100d)' "                                     \
     "--set Failures.StorageFailure.Repair=3h "
-    expect_status(CAMPAIGN "--target 'Log in=storage 2h'", 1);
-    expect_status(CAMPAIGN "--target 'Log in=storage 9h'", 0);
+#define EXCEEDED " --json | jq '.targets[0].longerYear > 0'"
+    expect_is(CAMPAIGN "--target 'Log in=storage 2h'" EXCEEDED, 0, "true\n");
+    expect_is(CAMPAIGN "--target 'Log in=storage 9h'" EXCEEDED, 0, "false\n");
 }

@@ -205,12 +205,12 @@ Test(recording, new_standbys_join_a_group)
 Test(recording, a_campaign_counts_cameras)
 {
 #define YEARS "@ campaign d.json --years 50 --width 400" SERVER_LIMIT
-    expect_lacks(INIT "--recording-servers 2 --cameras 300 && " YEARS, 0,
+    expect_lacks(INIT "--recording-servers 2 --cameras 300 && " YEARS, 1,
                  "More: ", "is without recording");
     expect_has(INIT "--recording-servers 3 --cameras 300 --hot-standbys 2 && " YEARS SET(
                    REC("3") ".Area=Hotel"),
-               0, "for 100 of 300 cameras (Hotel).");
-    expect_has(INIT "--recording-servers 3 --hot-standbys 2 && " YEARS, 0,
+               1, "for 100 of 300 cameras (Hotel).");
+    expect_has(INIT "--recording-servers 3 --hot-standbys 2 && " YEARS, 1,
                "Recording on REC3 (worst of 3)");
 #undef YEARS
 }

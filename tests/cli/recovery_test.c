@@ -164,7 +164,7 @@ Test(recovery, a_short_campaign_advises_on_each_missed_target)
     expect_has("@ init design d.json --template xprotect --sites 2 --witness cloud "
                "--recording-servers 4 --target Recording=60s --target 'Log in=99.99%' >o; "
                "@ campaign d.json --years 500 --details --width 900",
-               0, "Effect    Log in: ");
+               1, "Effect    Log in: ");
 }
 
 Test(recovery, no_design_is_chosen_if_each_misses_a_target_that_another_meets)
@@ -215,7 +215,7 @@ Test(recovery, the_sites_of_alike_recorders_are_one_cause)
 {
     expect_has(SITES "--recording-servers 4 --target Recording=99.999% >o; "
                      "@ campaign d.json --years 500 --width 900",
-               0, "Site power failure (any of 2)");
+               1, "Site power failure (any of 2)");
 }
 
 Test(recovery, a_table_has_harms_before_untested_targets_and_is_not_repeated)

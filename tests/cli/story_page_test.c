@@ -77,16 +77,15 @@ Test(story_page, a_title_names_a_repeated_fault_once)
     "@ run d.json --fault 'Suspend-Monitoring Management Server' --fault 'Configure-Server "       \
     "N1 after 1m' --fault 'Resume-Monitoring Management Server after 10m' --width 200 "
 
-Test(story_page, a_target_is_judged_on_the_procedure_that_works)
+Test(story_page, a_wrong_procedure_can_miss_a_target_but_meets_none)
 {
-    expect_that(GUIDE PAUSED "--target 'Log in=3m' --require-targets", .status = 1,
-                .has = {"misses its target of 3 min (with the procedure)",
-                        "With the right procedure, a configuration change stops log-in for "},
+    expect_that(GUIDE PAUSED "--target 'Log in=1m'", .status = 1,
+                .has = {"misses its target of 1 min"});
+    expect_that(PAUSED "--target 'Log in=10m'", .has = {"No target was tested."},
                 .lacks = {"is met"});
-    expect_that(PAUSED "--target 'Log in=10m'",
-                .has = {"with the procedure", "The target is met."});
-    expect_that(PAUSED "--target 'Log in=10m' --runs 1", .has = {"No target was tested."},
-                .lacks = {"is met"});
+    expect_status(PAUSED "--target 'Log in=10m' --require-targets", 4);
+    expect_has("@ run d.json --fault 'Configure-Server N1' --target 'Log in=10m'", 0,
+               "No target was tested.");
 }
 
 Test(story_page, a_slide_has_the_logo_and_the_recommendation)
@@ -198,5 +197,6 @@ Test(story_page, a_failover_between_sites_is_told_as_one)
 {
     expect_that("@ init design d.json --template xprotect --sites 2 --target 'Log in=5m' >log; @ "
                 "run d.json --fault 'Freeze N1' --width 900",
-                .has = {", N2 takes over ", "(HostRecordTTL)"}, .lacks = {"no single change"});
+                .status = 1, .has = {", N2 takes over ", "(HostRecordTTL)"},
+                .lacks = {"no single change"});
 }

@@ -92,9 +92,9 @@ Test(summary, says_how_it_ended)
 Test(summary, a_lucky_run_does_not_meet_its_target)
 {
 #define LUCKY REPEATED "--target 'Events and alarms=2m50s' "
-    expect_has(LUCKY, 0, "Events and alarms miss their target of 2 min 50 s in ");
-    expect_has(LUCKY "--require-targets --quiet", 1, " of 10 runs");
-    expect_is(LUCKY "--json | jq -r '.targets[0] | \"\\(.verdict) \\(.verdictOfAllRuns)\"'", 0,
+    expect_has(LUCKY, 1, "Events and alarms miss their target of 2 min 50 s in ");
+    expect_has(LUCKY "--quiet", 1, " of 10 runs");
+    expect_is(LUCKY "--json | jq -r '.targets[0] | \"\\(.verdictOfThisRun) \\(.verdict)\"'", 0,
               "pass fail\n");
 }
 

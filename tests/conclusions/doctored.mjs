@@ -154,6 +154,13 @@ export const DOCTORS = {
     headlineHasTheChance: of(/ assess /, ({ summary }) => {
         summary.headline = /plausible cases/.test(summary.headline) ? '' : 'plausible cases';
     }),
+    greenMeansMet: result => { result.exitStatus = 0; },
+    designHasOneVerdict: of(/ assess near/, ({ before }) => {
+        before.givenTargets.forEach((/** @type {Json} */ target) => {
+            target.result = target.result === 'met' ? 'missed' : 'met';
+        });
+    }),
+    runHasOneVerdict: of(/ test /, otherStatus),
     statusOfAllOthers: otherStatus,
     statusOfGates: otherStatus,
     describingChangesNothing: ofEach(/ compare /, 'differences', ({ designs }) => {

@@ -10,6 +10,7 @@ import likely from './properties/likely.mjs';
 import monotonic from './properties/monotonic.mjs';
 import oneFigure from './properties/one-figure.mjs';
 import oneMeaning from './properties/one-meaning.mjs';
+import oneVerdict from './properties/one-verdict.mjs';
 import outOfReach from './properties/out-of-reach.mjs';
 import planSafe from './properties/plan-safe.mjs';
 import reproducible from './properties/reproducible.mjs';
@@ -46,5 +47,6 @@ export const PROPERTIES = {
     'one-meaning': oneMeaning,
     'free-first': freeFirst,
     'likely': likely,
+    'one-verdict': oneVerdict,
     'status-follows': statusFollows, // last, because it also checks the commands of the others
 };

@@ -12,12 +12,18 @@ const UNDECIDED = 4;
 const STATUSES = {
     'met': HELD, 'pass': HELD, 'passed': HELD, 'skipped': HELD, 'no targets': HELD,
     'missed': FAILED, 'fail': FAILED, 'failed': FAILED,
-    'undecided': UNDECIDED, 'uncertain': UNDECIDED, 'not tested': UNDECIDED, 'not exercised': UNDECIDED,
+    'undecided': UNDECIDED,
 };
 
-/** @param {string | null} verdict null: not tested */
-function ofVerdict(verdict) {
-    const status = STATUSES[verdict ?? 'not tested'];
+/**
+ * @param {string | null} verdict null: not tested
+ * @param {boolean} required by --require-targets
+ */
+function ofVerdict(verdict, required = false) {
+    if (verdict === null || verdict === 'not tested' || verdict === 'not exercised') {
+        return required ? UNDECIDED : HELD;
+    }
+    const status = STATUSES[verdict];
     if (status === undefined) {
         throw new Error(`unknown verdict "${verdict}"`);
     }
@@ -32,8 +38,7 @@ const when = (holds, status) => (holds ? status : HELD);
 /** @type {Judge} */
 const ofRun = (run, required) => [
     ...[...all(run.expectations), ...all(run.targets)]
-        .map(({ verdict }) => when(required || verdict !== 'not exercised', ofVerdict(verdict))),
-    ...all(run.targets).map(target => when(required && target.runsMissed > 0, FAILED)),
+        .map(({ verdict, failExpected }) => when(!failExpected, ofVerdict(verdict, required))),
     ...all(run.rules).map(rule => when(rule.verdict === 'fail' && !rule.failExpected, FAILED)),
     when(run.withoutEffect.length > 0, FAILED),
 ];
@@ -41,39 +46,43 @@ const ofRun = (run, required) => [
 /** @type {Judge} */
 const ofWeakPoints = ({ verdicts, targets }, required) => [
     when(required && all(targets.notTested).length > 0, UNDECIDED),
+    when(all(targets.undecided).length > 0, UNDECIDED),
     ...all(verdicts).map(({ verdict }) => when(verdict === 'missed', FAILED)),
     ...all(targets.dataLoss).map(({ missed }) => when(missed, FAILED)),
 ];
 
+/** @param {Json} campaign @returns {string[]} */
+const verdictsOf = campaign => [...all(campaign.targets), ...all(campaign.subjects).flatMap(it => it.target ?? [])]
+    .flatMap(it => [it.result, it.dataLossResult, ...all(it.limits).map(({ result }) => result)])
+    .filter(it => it !== undefined);
+
+/** Without its targets. @param {Json} campaign */
+const ofYears = campaign => [
+    ...all(campaign.services).map(service => when(service.disagrees, FAILED)),
+    when(campaign.missedPrecision !== null, UNDECIDED),
+    when(all(campaign.failures).every(({ every }) => every === 'never'), UNDECIDED),
+];
+
 /** @type {Judge} */
-function ofCampaign(campaign, required) {
-    const verdicts = [...all(campaign.targets), ...all(campaign.subjects).flatMap(it => it.target ?? [])]
-        .flatMap(it => [it.result, it.outageResult, it.dataLossResult]).filter(it => it !== undefined);
-    return [
-        ...all(campaign.services).map(service => when(service.disagrees, FAILED)),
-        when(campaign.missedPrecision !== null, UNDECIDED),
-        when(all(campaign.failures).every(({ every }) => every === 'never'), UNDECIDED),
-        when(required && verdicts.length === 0, UNDECIDED),
-        ...required ? verdicts.map(ofVerdict) : [],
-    ];
-}
+const ofCampaign = (campaign, required) => [
+    ...ofYears(campaign), ...verdictsOf(campaign).map(verdict => ofVerdict(verdict, required)),
+];
 
 /** The verdicts on architectures are those of their table. @type {Judge} */
 const ofComparison = ({ designs, differences, missedPrecision, architectures }, required) => [
-    ...all(designs).flatMap(design => ofCampaign(design, required && !architectures)),
+    ...all(designs).flatMap(design => (required && !architectures ? ofCampaign(design, true) : ofYears(design))),
     ...all(designs).map(design => when(design.replications < 2, UNDECIDED)),
     ...all(architectures?.ways).flatMap(way => all(way.targets))
-        .map(({ result }) => when(required, ofVerdict(result))),
+        .map(({ result }) => when(required, ofVerdict(result, true))),
     when(missedPrecision !== null || differences.length === 0, UNDECIDED),
 ];
 
-/** Targets that no failure tests count only if there are no others. @type {Judge} */
-function ofAssessment({ before, notTested }) {
-    const verdicts = [...all(before?.givenTargets).map(({ result }) => result),
-        ...all(notTested).map(() => null)];
-    const tested = verdicts.filter(verdict => verdict !== null);
-    return [when(before?.errors > 0, FAILED), ...(tested.length > 0 ? tested : verdicts).map(ofVerdict)];
-}
+/** @type {Judge} */
+const ofAssessment = ({ before, notTested }, required) => [
+    when(before?.errors > 0, FAILED),
+    ...all(before?.givenTargets).map(({ result }) => ofVerdict(result, required)),
+    ...all(notTested).map(() => ofVerdict(null, required)),
+];
 
 /** @type {Record<string, Judge>} */
 const JUDGES = {

@@ -75,7 +75,8 @@ Test(campaign_page, says_what_would_decide_about_a_target)
     EXPECT_PAGE(
         sizing, "**Log-in is too close to its target of 99.9785 % to decide: 1 h 53 min of ",
         " About 1,300 more simulated years would decide.", "\n## 1 of 2 targets undecided (");
-    set_target(sizing, 0, 200 * MINUTE, CS_TARGET_UNCERTAIN);
+    set_target(sizing, 0, 200 * MINUTE, CS_TARGET_MET);
+    sizing->services[0].target.is_uncertain = true;
     EXPECT_PAGE(
         sizing,
         "**Log-in meets its target of 99.9619 %, but not with all plausible failure rates.**\n\n",

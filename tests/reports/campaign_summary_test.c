@@ -109,11 +109,21 @@ static void set_target(struct cs_sizing_service *service, bool met)
     service->target.result = met ? CS_TARGET_MET : CS_TARGET_MISSED;
 }
 
+/* A limit that this share of the outages exceeds. */
+static void set_limit(struct cs_sizing_service *service, enum cs_failure_type type, double share)
+{
+    service->target.longer = share * service->outages.value;
+    service->target.limits[type] = (struct cs_sizing_limit){.is_given = true,
+                                                            .is_judged = true,
+                                                            .result = share > 0 ? CS_TARGET_MISSED
+                                                                                : CS_TARGET_MET,
+                                                            .exceeded = service->target.longer};
+}
+
 static void set_outage_target(struct cs_sizing_service *service, double longer)
 {
-    service->target.limits_outages = true;
     service->target.longest_us = 5 * CS_MINUTE;
-    service->target.longer = longer;
+    set_limit(service, CS_AFTER_OTHER, longer);
 }
 
 Test(campaign_summary, all_formats_show_the_same_campaign)
@@ -171,7 +181,7 @@ Test(campaign_summary, a_met_target_does_not_hide_a_missed_one)
     cr_expect_str_eq(summary->limits.list[0].results[0], "Missed in 20 % of the outages");
     set_outage_target(&sizing->services[0], 0);
     cr_expect_str_eq(cs_summarize_campaign(&words, sizing)->score, "Both targets met");
-    sizing->services[0].downtime_us.known = false; /* one replication */
+    sizing->services[0].target.limits[CS_AFTER_OTHER].result = CS_TARGET_UNDECIDED;
     cr_expect_str_eq(cs_summarize_campaign(&words, sizing)->score, "1 of 2 targets undecided");
 }
 
@@ -385,10 +395,9 @@ Test(campaign_summary, the_frequent_miss_leads_and_a_rare_one_has_one_digit)
         enum cs_failure_type type = i == 0 ? CS_AFTER_NODE : CS_AFTER_SITE;
         service->seen = 1000;
         service->outages.value = 1000.0 / 979;
-        service->target = (struct cs_sizing_target){
-            .limits_outages = true, .is_split = true, .limits = 1U << type};
+        service->target = (struct cs_sizing_target){0};
         service->target.after_us[type] = CS_MINUTE;
-        service->target.longer = service->target.longer_after[type] = i == 0 ? 0.001 : 0.05;
+        set_limit(service, type, i == 0 ? 0.001 : 0.05);
     }
     const struct cs_campaign_summary *summary = cs_summarize_campaign(&words, sizing);
     cr_expect_not_null(strstr(summary->verdict.headline, "(1 min) once in 20 years."), "%s",

@@ -6,7 +6,6 @@ import { Wishes } from '../assessment/wishes';
 import { Progress } from '../availability/progress';
 import type { ArchitecturesResult, ArchitecturesScreen } from '../availability/screen';
 import { OWN_YEARS, useEstimate } from '../availability/use-estimate';
-import { VideoTarget } from '../design/video-target';
 import { Blocks } from '../parts/blocks';
 import { ErrorNote } from '../parts/error-note';
 import { OpenDesign } from '../parts/open-design';
@@ -67,7 +66,6 @@ function Comparison(view: View) {
                 </p>
             </div>
             <Progress estimate={estimate} basis={undefined} />
-            <VideoTarget {...view} />
             {result && isStale && (
                 <p class="warning">This result is from before your last change.</p>
             )}

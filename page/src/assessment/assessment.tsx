@@ -2,7 +2,6 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { Causes } from '../availability/causes';
-import { VideoTarget } from '../design/video-target';
 import { Applied } from '../parts/applied';
 import { Blocks } from '../parts/blocks';
 import { ErrorNote } from '../parts/error-note';
@@ -62,7 +61,6 @@ export function Assessment(view: View) {
                 </p>
             </div>
             <Progress job={job} />
-            <VideoTarget {...view} />
             {isStale && <p class="warning">This result is from before your last change.</p>}
             <Applied {...view} />
             <div class="sides">

@@ -1,6 +1,5 @@
 /** How available the design is, and what its downtime comes from. */
 import { forThePage } from '../design/hints';
-import { VideoTarget } from '../design/video-target';
 import { ErrorNote } from '../parts/error-note';
 import { Unbroken } from '../parts/unbroken';
 import type { View } from '../view';
@@ -37,7 +36,6 @@ export function Availability(view: View) {
                 </p>
             </div>
             <Progress estimate={estimate} basis={screen?.basis?.join(' ')} />
-            <VideoTarget {...view} />
             {screen?.warnings?.map((text) => (
                 <p key={text} class="warning">
                     {forThePage(text)}

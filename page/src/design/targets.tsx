@@ -8,7 +8,6 @@ import type { View } from '../view';
 import { Row } from './fields';
 import { limitsOf, withLimit } from './limits';
 import { LossAfter, RECORDING } from './loss-after';
-import { LIVE_VIDEO, ONLY_ALL_VIDEO } from './video-target';
 
 const FIRST_ROWS = 5;
 const MINUTES_OF_A_YEAR = 365 * 24 * 60;
@@ -66,7 +65,7 @@ function typesOf(design: Design): readonly (readonly [member: string, words: str
 }
 
 const HELP: Readonly<Record<string, string>> = {
-    [LIVE_VIDEO]: ONLY_ALL_VIDEO,
+    'Live and playback': 'This applies to each camera.',
     [RECORDING]: 'This applies to each recording server.',
 };
 

@@ -1,6 +1,5 @@
 /** Break components of the cluster, and see who is affected and for how long. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { VideoTarget } from '../design/video-target';
 import { Diagram } from '../diagram/diagram';
 import { ErrorNote } from '../parts/error-note';
 import type { Cluster, Component, Step } from '../program/cluster';
@@ -147,7 +146,6 @@ function Broken(props: Props) {
     const unrepaired = result && unrepairedOf(result, events);
     const time = useTime(shown, events);
     const rows = result ? rowsOf(result, showsAll) : [];
-    const isPartlyOut = result?.harms.some(({ kind }) => kind === 'partly-unavailable');
     const close = setOpened.bind(null, undefined);
     const apply = (next: Scenario) => {
         close();
@@ -181,7 +179,6 @@ function Broken(props: Props) {
                             isCurrent={shown.scenario === scenario}
                         >
                             <Notices summary={shown.result.summary} />
-                            {isPartlyOut && <VideoTarget {...{ scenario, change }} />}
                             <ReplayNotice scenario={shown.scenario} />
                             {unrepaired && <Unrepaired event={unrepaired} repair={repair} />}
                         </Results>

@@ -62,7 +62,7 @@ void cs_way_json(struct cs_text *out, const struct cs_way *way, const struct cs_
         cs_json_text(out, "service", subjects[goals[g].subject].id);
         cs_json_text(out, "kind", kinds[goals[g].kind]);
         cs_json_text(out, "target", goals[g].text);
-        cs_json_text(out, "result", cs_target_words[it->result]);
+        cs_json_text(out, "result", cs_target_words[cs_verdict_on(it)]);
         put_time(out, "value_us", it->value.value, !it->all.lasts);
         cs_json_flag(out, "lasts", it->all.lasts);
         cs_json_chance(out, "chance", way->chances.each[g]);

@@ -306,10 +306,7 @@ static const char *say_misfits(const struct cs_document *words, const struct cs_
 static const char *say_cautions(const struct cs_document *words, const struct cs_architectures *all)
 {
     const struct cs_way *choice = all->choice;
-    const char *text = cs_join(words, say_misses(words, all), " ",
-                               cs_leaves_cameras_dark(choice->standings, all->n_goals)
-                                   ? cs_doc_fixed(words, CS_T_WEAK_SOME_DARK)
-                                   : NULL);
+    const char *text = say_misses(words, all);
     for (const struct cs_way *it = all->ways; it < all->ways + all->n_ways; it++) {
         const bool is_corrected = it->is_present && it->n_errors == 0 && all->as_designed != NULL;
         const struct cs_way *flawed = is_corrected ? all->as_designed : it;

@@ -52,10 +52,9 @@ void cs_tell_target_rows(struct cs_document *document, const struct cs_target_ro
                 strcmp(result, row->results[0]) == 0) {
                 result = cs_doc_fixed(document, CS_T_ASSESS_SAME);
             }
-            cs_doc_add(
-                document, result[0] != '\0' ? result : cs_doc_fixed(document, CS_T_FRONT_NO_TARGET),
-                row->is_by_overlaps[side] ? CS_INK_DOUBT : cs_standing_ink(row->standings[side]),
-                0);
+            cs_doc_add(document,
+                       result[0] != '\0' ? result : cs_doc_fixed(document, CS_T_FRONT_NO_TARGET),
+                       cs_standing_ink(row->standings[side]), 0);
         }
     }
     cs_tell_optional(document, CS_INK_FAINT, rows->left_out);
@@ -134,7 +133,7 @@ void cs_tell_sweep_summary(struct cs_document *document, const struct cs_sweep_s
     bool is_missed = false;
     for (size_t i = 0; i < summary->targets.count; i++) {
         const struct cs_target_row *row = &summary->targets.list[i];
-        is_missed |= row->standings[0] == CS_STANDING_MISSED && !row->is_by_overlaps[0];
+        is_missed |= row->standings[0] == CS_STANDING_MISSED;
     }
     if (document->is_screen && is_missed) {
         cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_FRONT_ASK_ASSESS));

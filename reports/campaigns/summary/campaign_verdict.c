@@ -27,13 +27,6 @@ static double misses_of(const struct target *target)
     return cs_exceeded(target->service, target->kind) * cs_count_machines(target->service);
 }
 
-/* A limit that only overlapping failures exceed leads no sooner than one that is met. */
-static enum cs_sizing_standing weight_of(const struct target *target)
-{
-    return cs_is_missed_by_overlaps(target->service, target->kind) ? CS_STANDING_MET
-                                                                   : target->standing;
-}
-
 /* The worse verdict; then the availability; of missed limits, the one that is missed more often;
  * the more important service if it is missed, else the one that the campaign is about. */
 static bool stands_before(const struct cs_sizing *sizing, const struct target *one,
@@ -41,8 +34,8 @@ static bool stands_before(const struct cs_sizing *sizing, const struct target *o
 {
     const struct cs_sizing_service *own = cs_sizing_headline(sizing);
     enum cs_service_class importance = cs_sizing_importance_of(one->service);
-    if (weight_of(one) != weight_of(other)) {
-        return weight_of(one) > weight_of(other);
+    if (one->standing != other->standing) {
+        return one->standing > other->standing;
     }
     if (one->standing == CS_STANDING_MISSED && one->kind != CS_SIZING_AVAILABILITY &&
         other->kind != CS_SIZING_AVAILABILITY && misses_of(one) != misses_of(other)) {
@@ -82,29 +75,30 @@ static struct target find_first(const struct cs_sizing *sizing)
     return first;
 }
 
-/* It counts first what `assess` counts: the misses after single failures. */
 static const char *say_score(const struct cs_document *words, const struct cs_target_score *score)
 {
-    const size_t alone = score->of[CS_STANDING_MISSED] - score->by_overlaps;
-    const size_t missed = alone > 0 ? alone : score->by_overlaps;
+    const size_t untested = score->of[CS_STANDING_UNTESTED];
+    const size_t total = score->total - untested;
+    const size_t missed = score->of[CS_STANDING_MISSED];
     const size_t open = score->of[CS_STANDING_UNDECIDED];
-    const size_t unlikely = score->of[CS_STANDING_MET_UNLIKELY];
-    enum cs_fixed_text text = missed == score->total     ? CS_T_FRONT_ALL_MISSED
-                              : missed > 0               ? CS_T_FRONT_SOME_MISSED
-                              : open == score->total     ? CS_T_FRONT_ALL_OPEN
-                              : open > 0                 ? CS_T_FRONT_SOME_OPEN
-                              : unlikely == score->total ? CS_T_FRONT_ALL_UNLIKELY
-                              : unlikely > 0             ? CS_T_FRONT_SOME_UNLIKELY
-                                                         : CS_T_TARGETS_MET;
-    const char *said = CS_SAID(words, text, {"total", cs_say_whole(words->arena, score->total)},
+    const size_t unlikely = score->of[CS_STANDING_UNLIKELY];
+    if (total == 0) {
+        return untested == 0 ? "" : cs_doc_fixed(words, CS_T_TARGETS_UNTESTED);
+    }
+    enum cs_fixed_text text = missed == total     ? CS_T_FRONT_ALL_MISSED
+                              : missed > 0        ? CS_T_FRONT_SOME_MISSED
+                              : open == total     ? CS_T_FRONT_ALL_OPEN
+                              : open > 0          ? CS_T_FRONT_SOME_OPEN
+                              : unlikely == total ? CS_T_FRONT_ALL_UNLIKELY
+                              : unlikely > 0      ? CS_T_FRONT_SOME_UNLIKELY
+                                                  : CS_T_TARGETS_MET;
+    const char *said = CS_SAID(words, text, {"total", cs_say_whole(words->arena, total)},
                                {"count", cs_say_whole(words->arena, missed > 0 ? missed
                                                                     : open > 0 ? open
                                                                                : unlikely)});
-    return score->total == 0 ? ""
-           : score->by_overlaps > 0
-               ? CS_SAID(words, alone == 0 ? CS_T_FRONT_BY_OVERLAPS : CS_T_FRONT_SOME_BY_OVERLAPS,
-                         {"text", said}, {"count", cs_say_whole(words->arena, score->by_overlaps)})
-               : said;
+    return untested == 0 ? said
+                         : CS_SAID(words, CS_T_TARGETS_BUT_UNTESTED, {"verdict", said},
+                                   {"count", cs_say_whole(words->arena, untested)});
 }
 
 const char *cs_say_score(const struct cs_document *words, const struct cs_sizing *sizing)
@@ -119,7 +113,7 @@ const char *cs_say_score(const struct cs_document *words, const struct cs_sizing
 const char *cs_say_misses(const struct cs_document *words, const struct cs_sizing *sizing)
 {
     const struct cs_target_score score = cs_target_score_of(sizing);
-    const size_t missed = score.of[CS_STANDING_MISSED] - score.by_overlaps;
+    const size_t missed = score.of[CS_STANDING_MISSED];
     return missed == 0 ? NULL
                        : CS_SAID(words, CS_T_FRONT_STILL_MISSES,
                                  {"targets", cs_say_so_many_targets(words, missed, score.total)});
@@ -127,36 +121,41 @@ const char *cs_say_misses(const struct cs_document *words, const struct cs_sizin
 
 /* ---- The headline ---- */
 
+static enum cs_fixed_text headline_of_limit(const struct target *target)
+{
+    const bool is_data = target->kind == CS_SIZING_DATA_LOSS;
+    const bool is_typed = target->kind != CS_SIZING_OUTAGES;
+    if (target->standing == CS_STANDING_UNTESTED) {
+        return CS_T_SIZE_UNTESTED_HEAD;
+    }
+    if (target->standing == CS_STANDING_UNDECIDED) {
+        return cs_limit_in(target->service, target->kind)->is_judged ? CS_T_SIZE_UNDECIDED_BACKUPS
+                                                                     : CS_T_SIZE_UNJUDGED;
+    }
+    if (target->standing != CS_STANDING_MISSED) {
+        return is_data    ? CS_T_FRONT_LOSES_NOT
+               : is_typed ? CS_T_SIZE_LASTS_NOT_AFTER
+                          : CS_T_FRONT_LASTS_NOT;
+    }
+    return cs_is_missed_without_rate(target->service, target->kind) ? CS_T_FRONT_MISSES_AFTER
+           : is_data                                                ? CS_T_FRONT_LOSES
+           : is_typed                                               ? CS_T_SIZE_LASTS_AFTER
+           : target->service->seen > 0                              ? CS_T_FRONT_LASTS
+                                                                    : CS_T_FRONT_MISSES_OFTEN;
+}
+
 static enum cs_fixed_text headline_of(const struct target *target)
 {
-    bool missed = target->standing == CS_STANDING_MISSED;
-    if (target->kind == CS_SIZING_DATA_LOSS && missed) {
-        return CS_T_FRONT_LOSES;
-    }
-    if (cs_is_untested(target->service, target->kind)) {
-        return target->kind == CS_SIZING_AVAILABILITY        ? CS_T_SIZE_UNTESTED_QUIET
-               : target->kind != CS_SIZING_DATA_LOSS         ? CS_T_SIZE_UNTESTED_HEAD
-               : target->service->target.are_backups_unknown ? CS_T_SIZE_UNTESTED_BACKUPS
-                                                             : CS_T_SIZE_UNTESTED_LOSS;
+    if (target->kind != CS_SIZING_AVAILABILITY) {
+        return headline_of_limit(target);
     }
     if (target->service->seen == 0) {
-        return CS_T_FRONT_NEVER;
-    }
-    if (target->kind == CS_SIZING_DATA_LOSS) {
-        return CS_T_FRONT_LOSES_NOT;
-    }
-    if (target->kind > CS_SIZING_OUTAGES) {
-        return missed ? CS_T_SIZE_LASTS_AFTER : CS_T_SIZE_LASTS_NOT_AFTER;
-    }
-    if (target->kind == CS_SIZING_OUTAGES) {
-        return cs_sizing_has_one_limit(&target->service->target)
-                   ? (missed ? CS_T_FRONT_LASTS : CS_T_FRONT_LASTS_NOT)
-                   : (missed ? CS_T_FRONT_LASTS_TYPED : CS_T_FRONT_LASTS_NOT_TYPED);
+        return target->service->target.is_quiet ? CS_T_SIZE_UNTESTED_QUIET : CS_T_FRONT_NEVER;
     }
     static const enum cs_fixed_text texts[] = {[CS_STANDING_NONE] = CS_T_FRONT_DOWN,
                                                [CS_STANDING_MET] = CS_T_FRONT_MEETS,
                                                [CS_STANDING_MET_UNCERTAIN] = CS_T_FRONT_MEETS_IF,
-                                               [CS_STANDING_MET_UNLIKELY] = CS_T_FRONT_UNLIKELY,
+                                               [CS_STANDING_UNLIKELY] = CS_T_FRONT_UNLIKELY,
                                                [CS_STANDING_UNDECIDED] = CS_T_FRONT_CLOSE,
                                                [CS_STANDING_MISSED] = CS_T_FRONT_MISSED};
     return texts[target->standing];
@@ -175,27 +174,32 @@ static const char *say_headline(const struct cs_document *words, const struct cs
     struct cs_arena *arena = words->arena;
     const struct cs_sizing_service *service = first->service;
     const struct cs_sizing_target *target = &service->target;
-    const char *text = CS_SAID(
+    const char *worst = first->kind == CS_SIZING_AVAILABILITY
+                            ? NULL
+                            : cs_limit_in(service, first->kind)->worst;
+    return CS_SAID(
         words, headline_of(first), {"name", cs_service_label(words, service->subject)},
         {"span", cs_service_downtime(words, service)},
         {"target", cs_say_target(arena, target->availability)},
         {"limit", cs_say_span(arena, (double)cs_limit_of(service, first->kind))},
-        {"failure", say_type(first->kind)},
+        {"failure", say_type(first->kind)}, {"worst", worst == NULL ? "" : worst},
         {"cases", cs_say_cases(words, cs_judged(service, CS_SIZING_AVAILABILITY)->target.chance)},
         {"share", cs_say_share(arena, cs_longer_share(service))},
         {"often", cs_say_exceeded(words, service, first->kind)},
         {"years", cs_say_simulated_years(arena, sizing->years)});
-    if (!cs_is_missed_by_overlaps(service, first->kind)) {
-        return text;
-    }
-    const char *clause = cs_arena_text(arena, text, strlen(text) - strlen("."));
-    return CS_SAID(words, CS_T_SENTENCE,
-                   {"text", CS_SAID(words, CS_T_FRONT_BY_OVERLAPS, {"text", clause})});
 }
 
 /* ---- The sentences below it ---- */
 
-/* That a missed limit rests on few outages. */
+static const char *say_exceeded(const struct cs_document *words, const struct target *first)
+{
+    return cs_is_met_but_exceeded(first->service, first->kind)
+               ? CS_SAID(words, CS_T_FRONT_EXCEEDED,
+                         {"often", cs_say_exceeded(words, first->service, first->kind)})
+               : NULL;
+}
+
+/* That a limit's frequency rests on few outages. */
 static const char *say_few(const struct cs_document *words, const struct cs_sizing *sizing,
                            const struct target *first)
 {
@@ -238,9 +242,8 @@ static const char *say_range(const struct cs_document *words, const struct targe
         return NULL;
     }
     const char *range = cs_say_plausible(words, service);
-    const bool is_open = cs_result_of_target(service, first->kind) == CS_TARGET_UNCERTAIN &&
-                         first->standing !=
-                             CS_STANDING_MET_UNLIKELY; /* the headline has that chance */
+    const bool is_open = service->target.is_uncertain &&
+                         first->standing != CS_STANDING_UNLIKELY; /* the headline has that chance */
     return CS_SAID(words,
                    range == NULL ? CS_T_FRONT_AVAILABILITY
                    : is_open     ? CS_T_FRONT_MET_IN
@@ -255,6 +258,7 @@ static const char *say_sentences(const struct cs_document *words, const struct c
     const struct cs_sizing_service *service = first->service;
     const bool has_score = score->total > 1 && words->is_screen; /* else it is a heading */
     const char *sentences[] = {
+        say_exceeded(words, first),
         say_few(words, sizing, first),
         service->seen == 0 ? say_bound(words, service) : say_range(words, first),
         say_more_years(words, first),
@@ -295,7 +299,7 @@ void cs_judge_campaign(const struct cs_document *words, struct cs_campaign_summa
     }
     summary->service = first.service;
     summary->n_targets = score.total;
-    summary->n_missed = score.of[CS_STANDING_MISSED] - score.by_overlaps;
+    summary->n_missed = score.of[CS_STANDING_MISSED];
     summary->score = say_score(words, &score);
     summary->verdict = (struct cs_sizing_verdict){
         say_headline(words, sizing, &first), say_sentences(words, sizing, &score, &first),

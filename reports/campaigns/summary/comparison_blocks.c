@@ -39,7 +39,7 @@ static const char *say_targets(const struct cs_document *words, const struct cs_
         words, (const struct cs_sizing *[]){own, own}, CS_SIZING_AVAILABILITY);
     struct cs_short_list missed = {0};
     for (const struct cs_target_row *it = rows.list; it < rows.list + rows.count; it++) {
-        if (it->standings[0] == CS_STANDING_MISSED && !it->is_by_overlaps[0]) {
+        if (it->standings[0] == CS_STANDING_MISSED) {
             cs_short_list_add(words, &missed, cs_join(words, it->name, ", ", it->target));
         }
     }

@@ -100,7 +100,7 @@ static const char *say_close(const struct cs_document *words, enum cs_fixed_text
 static bool is_uncertain(const struct cs_sizing *design, const char *subject)
 {
     const struct cs_sizing_service *service = cs_sizing_subject(design, subject);
-    return service != NULL && service->target.result == CS_TARGET_UNCERTAIN;
+    return service != NULL && service->target.is_uncertain;
 }
 
 static struct cs_sizing_verdict find_verdict(const struct cs_document *words,

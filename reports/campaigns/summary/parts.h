@@ -113,7 +113,7 @@ struct cs_target_rows cs_select_targets(const struct cs_document *words,
 struct cs_target_rows cs_sweep_targets(const struct cs_document *words,
                                        const struct cs_sizing_sweep *sweep);
 
-/* That a chosen design is not enough; NULL: it misses no target, or only by overlaps. */
+/* That a chosen design is not enough; NULL: it misses no target. */
 const char *cs_say_misses(const struct cs_document *words, const struct cs_sizing *sizing);
 
 /* "1 of 3 targets missed"; "" without targets (campaign_verdict.c). */

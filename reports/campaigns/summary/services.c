@@ -222,7 +222,7 @@ static void count_results(const struct cs_document *words, const struct cs_servi
     }
     const char *text = add_count(words, NULL, CS_T_FRONT_N_MISSED, of[CS_STANDING_MISSED]);
     text = add_count(words, text, CS_T_FRONT_N_OPEN, of[CS_STANDING_UNDECIDED]);
-    text = add_count(words, text, CS_T_FRONT_N_UNLIKELY, of[CS_STANDING_MET_UNLIKELY]);
+    text = add_count(words, text, CS_T_FRONT_N_UNLIKELY, of[CS_STANDING_UNLIKELY]);
     text = add_count(words, text, CS_T_FRONT_N_MET,
                      of[CS_STANDING_MET] + of[CS_STANDING_MET_UNCERTAIN]);
     rest->result = text == NULL ? "" : text;
@@ -341,6 +341,8 @@ static const struct cs_sizing_service *with_target(struct cs_arena *arena,
             struct cs_sizing_service *copy = CS_COPY_ARRAY(arena, service, 1);
             copy->target.availability = class->target.availability;
             copy->target.result = class->target.result;
+            copy->target.is_unlikely = class->target.is_unlikely;
+            copy->target.is_uncertain = class->target.is_uncertain;
             return copy;
         }
     }

@@ -53,7 +53,6 @@ struct cs_target_row {
     size_t count;
     const char *name, *target, *results[2];
     enum cs_sizing_standing standings[2];
-    bool is_by_overlaps[2]; /* it is missed, but by no single failure */
 };
 
 struct cs_target_rows {

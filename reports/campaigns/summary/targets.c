@@ -29,22 +29,10 @@ static double excess_of(const struct cs_target_row *row)
                                                : cs_exceeded(service, row->kind);
 }
 
-/* A miss after single failures counts more than one by overlaps. */
-static int gravity_of(const struct cs_target_row *row)
-{
-    int gravity = 0;
-    for (int side = 0; side < 2; side++) {
-        if (row->standings[side] == CS_STANDING_MISSED) {
-            gravity |= row->is_by_overlaps[side] ? 1 : 3;
-        }
-    }
-    return gravity;
-}
-
 static int by_importance(const void *a, const void *b)
 {
     const struct cs_target_row *one = a, *other = b;
-    int missed = gravity_of(other) - gravity_of(one);
+    int missed = (worst_of(other) == CS_STANDING_MISSED) - (worst_of(one) == CS_STANDING_MISSED);
     int importance = (int)cs_sizing_importance_of(owner_of(one)) -
                      (int)cs_sizing_importance_of(owner_of(other));
     return missed != 0                         ? missed
@@ -63,8 +51,6 @@ static void add_row(const struct cs_document *words, const struct cs_sizing *con
     for (int side = 0; side < 2; side++) {
         row.services[side] = cs_sizing_find(designs[side], subject);
         row.standings[side] = cs_target_standing(row.services[side], kind);
-        row.is_by_overlaps[side] = row.standings[side] == CS_STANDING_MISSED &&
-                                   cs_is_missed_by_overlaps(row.services[side], kind);
     }
     if (worst_of(&row) == CS_STANDING_NONE) {
         return;
@@ -89,7 +75,7 @@ static void add_row(const struct cs_document *words, const struct cs_sizing *con
                                 : cs_say_standing(
                                       words, is_named ? cs_judged(service, kind) : service, kind);
         if (service != NULL && kind == CS_SIZING_AVAILABILITY &&
-            cs_judged(service, kind)->target.result == CS_TARGET_UNCERTAIN) {
+            cs_judged(service, kind)->target.is_uncertain) {
             const char *cases = cs_say_cases(words, cs_judged(service, kind)->target.chance);
             row.results[side] = CS_SAID(
                 words, CS_T_WAYS_WITH, {"text", row.results[side]},
@@ -202,15 +188,13 @@ static enum cs_fixed_text verdict_in(const struct cs_sizing_step *step,
                                      const struct cs_target_row *row)
 {
     static const enum cs_fixed_text texts[] = {[CS_STANDING_NONE] = CS_T_FRONT_NO_TARGET,
+                                               [CS_STANDING_UNTESTED] = CS_T_NOT_TESTED,
                                                [CS_STANDING_MET] = CS_T_MET,
                                                [CS_STANDING_MET_UNCERTAIN] = CS_T_FRONT_IS_MET_IF,
-                                               [CS_STANDING_MET_UNLIKELY] = CS_T_FRONT_IS_UNLIKELY,
+                                               [CS_STANDING_UNLIKELY] = CS_T_FRONT_IS_UNLIKELY,
                                                [CS_STANDING_UNDECIDED] = CS_T_TARGET_OPEN,
                                                [CS_STANDING_MISSED] = CS_T_MISSED};
-    const struct cs_sizing_service *service = service_in(step, row);
-    return service != NULL && cs_is_missed_by_overlaps(service, row->kind)
-               ? CS_T_FRONT_IS_OVERLAP
-               : texts[cs_target_standing(service, row->kind)];
+    return texts[cs_target_standing(service_in(step, row), row->kind)];
 }
 
 /* The values with this verdict: "5 to 20; 40". NULL: there are none. */
@@ -250,8 +234,8 @@ static void judge_values(const struct cs_document *words, const struct cs_sizing
                          struct cs_target_row *row)
 {
     static const enum cs_fixed_text verdicts[] = {
-        CS_T_MET,         CS_T_FRONT_IS_MET_IF, CS_T_FRONT_IS_UNLIKELY, CS_T_FRONT_IS_OVERLAP,
-        CS_T_TARGET_OPEN, CS_T_MISSED,          CS_T_FRONT_NO_TARGET};
+        CS_T_MET,    CS_T_FRONT_IS_MET_IF, CS_T_FRONT_IS_UNLIKELY, CS_T_TARGET_OPEN,
+        CS_T_MISSED, CS_T_NOT_TESTED,      CS_T_FRONT_NO_TARGET};
     const struct cs_sizing_step *best = sweep->steps;
     bool is_alike = true;
     for (const struct cs_sizing_step *it = best; it < sweep->steps + sweep->n_steps; it++) {
@@ -260,7 +244,6 @@ static void judge_values(const struct cs_document *words, const struct cs_sizing
     }
     const struct cs_sizing_service *service = service_in(best, row);
     row->standings[0] = cs_target_standing(service, row->kind);
-    row->is_by_overlaps[0] = verdict_in(best, row) == CS_T_FRONT_IS_OVERLAP;
     if (is_alike) {
         row->results[0] = CS_SAID(
             words, verdict_in(best, row) == CS_T_MISSED ? CS_T_SIZE_EVEN_WITH : CS_T_SIZE_WITH_EACH,

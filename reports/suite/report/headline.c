@@ -133,7 +133,7 @@ struct asked {
 static void add_targets(struct asked *asked, const struct cs_targets *targets, bool missed)
 {
     for (const struct cs_target *it = targets->list; it < targets->list + targets->count; it++) {
-        bool is_new = !cs_target_is_untested(it) && (it->overall == CS_VERDICT_FAIL) == missed;
+        bool is_new = !cs_target_is_untested(it) && (it->verdict == CS_VERDICT_FAIL) == missed;
         for (size_t i = 0; is_new && i < asked->count; i++) {
             is_new = !is_same_target(asked->list[i], it);
         }

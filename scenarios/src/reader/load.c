@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "scenarios/src/check/checking.h"
+#include "scenarios/src/reader/design/targets.h"
 #include "scenarios/src/reader/file.h"
 #include "scenarios/src/reader/given_rates.h"
 #include "scenarios/src/reader/loading.h"
@@ -95,6 +96,32 @@ static void apply_changes(struct load *load, const cJSON *scenario, cJSON *desig
     cs_given_rates_settle(&rates);
 }
 
+/* Replaces the limits that `target` gives, and keeps the others. */
+static void merge_target(struct cs_reader *reader, cJSON *all, const cJSON *target)
+{
+    struct cs_json *json = reader->json;
+    const char *name = cs_keep(reader, target->string);
+    const struct cs_place place = cs_json_key_place(json, target);
+    cs_target_open(reader, place, all, name);
+    cJSON *own = cs_json_member(all, name);
+    if (!cJSON_IsObject(own) ||
+        !(cJSON_IsString(target) || (cJSON_IsObject(target) && target->child != NULL))) {
+        cs_json_put(json, all, name, place, cs_json_copy(json, target));
+    } else if (cJSON_IsString(target)) {
+        cs_json_put(json, own, cs_target_member_of(target->valuestring), place,
+                    cs_json_copy(json, target));
+    } else {
+        if (cs_json_member(target, "DataLoss") !=
+            NULL) { /* for all failures, unless types follow */
+            cJSON_DeleteItemFromObjectCaseSensitive(own, "DataLossAfter");
+        }
+        for (const cJSON *limit = target->child; limit != NULL; limit = limit->next) {
+            cs_json_put(json, own, cs_keep(reader, limit->string), cs_json_key_place(json, limit),
+                        cs_json_copy(json, limit));
+        }
+    }
+}
+
 /* Puts the scenario's targets among those of its design. */
 static void apply_targets(struct load *load, const cJSON *scenario, cJSON *design)
 {
@@ -110,8 +137,7 @@ static void apply_targets(struct load *load, const cJSON *scenario, cJSON *desig
     }
     for (const cJSON *target = targets->child; target != NULL && cJSON_IsObject(all);
          target = target->next) {
-        cs_json_put(reader->json, all, cs_keep(reader, target->string),
-                    cs_json_key_place(reader->json, target), cs_json_copy(reader->json, target));
+        merge_target(reader, all, target);
     }
 }
 

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "scenarios/src/reader/design/targets.h"
 #include "scenarios/src/reader/unquoted.h"
 #include "sim/base/spelling.h"
 
@@ -362,22 +363,6 @@ static cJSON *make_member(struct cs_reader *reader, const struct cs_override *ov
     return member;
 }
 
-/* Spells out a short target, "5m" or "99.9%", so that it can get further members. */
-static void open_target(struct cs_reader *reader, const struct cs_override *override,
-                        cJSON *targets, const char *name)
-{
-    const cJSON *target = cs_json_member(targets, name);
-    if (cJSON_IsString(target)) {
-        struct cs_decimal percent;
-        const char *member = cs_percent_read(target->valuestring, &percent) ? "Availability"
-                                                                            : "LongestOutage";
-        cJSON *limit = cs_json_string(reader->json, override->place, target->valuestring);
-        cJSON *object = cs_json_object(reader->json, override->place);
-        cs_json_put(reader->json, targets, name, override->place, object);
-        cs_json_put(reader->json, object, member, override->place, limit);
-    }
-}
-
 static bool is_open(const char *member)
 {
     return strcmp(member, "Failures") == 0 || strcmp(member, "Targets") == 0 ||
@@ -414,7 +399,7 @@ static cJSON *enter_open(struct cs_reader *reader, const struct cs_override *ove
     if ((all || one || optional) && !segment->last && cJSON_IsObject(object)) {
         (void)make_member(reader, override, object, segment->name);
         if (object == cs_json_member(root, "Targets")) {
-            open_target(reader, override, object, segment->name);
+            cs_target_open(reader, override->place, object, segment->name);
         }
     }
     return object;

@@ -121,7 +121,6 @@ static void walk_failure(struct cs_memo_walk *walk, struct cs_weak_failure *it)
     CS_MEMO_VALUE(walk, it->planned);
     CS_MEMO_VALUE(walk, it->after);
     CS_MEMO_VALUE(walk, it->lost_domain);
-    CS_MEMO_VALUE(walk, it->spares_live_video);
     CS_MEMO_VALUE(walk, it->stands_for);
     CS_MEMO_VALUE(walk, it->per_year);
 }

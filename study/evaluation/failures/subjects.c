@@ -158,15 +158,18 @@ static struct cs_weak_effect *effect_on(struct cs_weak_effect *effects, size_t *
     return &effects[(*count)++];
 }
 
-/* The equals of a recording server interrupt their own recording, not this one. */
+/* The equals of a recording server interrupt their own recording and cameras, not these. */
 size_t cs_times_for(const struct cs_weak_failure *failure, const struct cs_weak_service *service)
 {
-    return cs_service_server(service->id) != NULL ? 1 : failure->stands_for;
+    return cs_service_server(service->id) != NULL || service->rank == CS_SERVICE_VIDEO
+               ? 1
+               : failure->stands_for;
 }
 
-/* `yearly` has the sums so far, by service. */
+/* `yearly` has the sums so far: by service. Live video counts for the cameras of `recording`. */
 static void add_failure(const struct cs_weak_search *search, const struct cs_weak_failure *failure,
-                        struct cs_weak_effect *effects, size_t *count, double *yearly)
+                        struct cs_weak_effect *effects, size_t *count, double *yearly,
+                        const struct cs_weak_service *recording)
 {
     for (size_t i = 0; i < failure->n_outages; i++) {
         const struct cs_weak_outage *outage = &failure->outages[i];
@@ -176,7 +179,10 @@ static void add_failure(const struct cs_weak_search *search, const struct cs_wea
             effect->outage = outage;
         }
         double *sum = &yearly[outage->service - search->services];
-        *sum += (double)cs_times_for(failure, outage->service) * outage->downtime_per_year;
+        if (outage->service->rank != CS_SERVICE_VIDEO || recording == NULL ||
+            !cs_spares_cameras(search, failure, recording)) {
+            *sum += (double)cs_times_for(failure, outage->service) * outage->downtime_per_year;
+        }
         effect->downtime_per_year = *sum > effect->downtime_per_year ? *sum
                                                                      : effect->downtime_per_year;
         effect->missed = effect->missed || outage->missed;
@@ -231,11 +237,13 @@ void cs_effects_find(const struct cs_weak_search *search, struct cs_weak_finding
     struct cs_weak_effect *effects = CS_NEW_ARRAY(search->arena, struct cs_weak_effect,
                                                   search->n_subjects);
     double *yearly = CS_NEW_ARRAY(search->arena, double, search->n_services);
-    add_failure(search, shown, effects, &finding->n_effects, yearly);
+    const struct cs_weak_service *recording = cs_recording_struck(search, shown);
+    add_failure(search, shown, effects, &finding->n_effects, yearly, recording);
     for (size_t i = 0; i < finding->n_failures; i++) {
         finding->outages_per_year += outages_per_year(finding->failures[i], effects->outage);
         if (finding->failures[i] != shown) {
-            add_failure(search, finding->failures[i], effects, &finding->n_effects, yearly);
+            add_failure(search, finding->failures[i], effects, &finding->n_effects, yearly,
+                        recording);
         }
     }
     for (struct cs_weak_effect *it = effects; it < effects + finding->n_effects; it++) {

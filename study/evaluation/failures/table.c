@@ -292,7 +292,6 @@ static void list_failures(struct cs_weak_search *search)
             .planned = failure->planned,
             .is_common_cause = failure->is_common_cause,
             .passes = failure->hazard != NULL && !cs_waits_for_repair(failure),
-            .spares_live_video = failure->fault.steps->verb == CS_V_FAIL_VIDEO_STORAGE,
             .after = failure->after,
             .lost_domain = cs_domain_lost(failure->fault.steps),
             .stands_for = member == NULL ? 1 : member->stands_for,

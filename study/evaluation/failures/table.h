@@ -123,6 +123,19 @@ size_t cs_times_for(const struct cs_weak_failure *failure, const struct cs_weak_
 /* Sets the effects and the downtime a year of a row of single failures, from its `failures`. */
 void cs_effects_find(const struct cs_weak_search *search, struct cs_weak_finding *finding);
 
+/* ---- cameras.c ---- */
+
+/* The recording with the most downtime, whose cameras stand for live video; NULL: there is none. */
+const struct cs_weak_service *cs_worst_recording(const struct cs_weak_search *table);
+
+/* The recording on the computer that the failure strikes; NULL. */
+const struct cs_weak_service *cs_recording_struck(const struct cs_weak_search *table,
+                                                  const struct cs_weak_failure *failure);
+
+/* Whether the failure concerns only other recording servers than that of this recording. */
+bool cs_spares_cameras(const struct cs_weak_search *table, const struct cs_weak_failure *failure,
+                       const struct cs_weak_service *recording);
+
 /* ---- singles.c ---- */
 
 /* False when the user interrupted it. */

@@ -13,7 +13,7 @@ Test(subjects, servers_in_equal_rooms_are_one_subject_with_one_target)
 {
     expect_that(INIT("d.json", "--rooms 2 --recording-servers 6 --target Recording=99.999% "
                                "--target 'Log in=99%'") "@ campaign d.json --years 100 --width 999",
-                .status = 0,
+                .status = 1,
                 .has = {"Recording (each of 6 servers) misses its target of 99.999 %: ",
                         "Computer hardware failure (the server itself)"},
                 .lacks = {"REC"});
@@ -101,9 +101,10 @@ Test(subjects, each_limit_for_a_type_of_failure_has_its_own_verdict)
                                         "(.limits.rows[] | .target + \": \" + .result)' r; "
                                         "jq -c '[.targets[0].limits[] | [.type, .result]]' r",
                0,
-               "1 of 3 targets missed\nLog-in misses its target for storage failure (1 h) once in ",
-               "1 min (host failure): Not tested\n", "30 d (network failure): Met\n",
-               "[[\"host\",\"undecided\"],[\"storage\",\"missed\"],[\"network\",\"met\"]]");
+               "1 of 2 targets missed. Another was not tested\nLog-in misses its target for "
+               "storage failure (1 h) once in ",
+               "1 min (host failure): Not tested\n", "30 d (network failure): Met",
+               "[[\"host\",\"not tested\"],[\"storage\",\"missed\"],[\"network\",\"met\"]]");
     expect_is(TYPED " --shard 1/2 --part a; " TYPED
                     " --shard 2/2 --part b; @ merge a b --json | cmp - r && echo same",
               0, "same\n");

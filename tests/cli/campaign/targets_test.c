@@ -73,7 +73,7 @@ Test(years_targets, can_differ_by_type_of_failure)
 
 Test(years_targets, say_which_assumption_decides)
 {
-    expect_has("@ campaign " GUIDE YEARS "--target 'Log in=99.96%' --width 999", 0,
+    expect_has("@ campaign " GUIDE YEARS "--target 'Log in=99.96%' --width 999", 1,
                "rates give 3 to 15 h a year, and meet the target in 1 of 10 cases.",
                "Find out first: the time between storage failures (assumed: 5 years).");
 }

@@ -1,6 +1,7 @@
 // The properties of single runs.
 import nothingHidden from './nothing-hidden.mjs';
 import { blameIsCurrent } from './blame.mjs';
+import { longerDecides } from './longer-decides.mjs';
 import { statusFollows } from './status-follows.mjs';
 
 /** @import { Expect } from '../property.mjs' */
@@ -10,5 +11,6 @@ import { statusFollows } from './status-follows.mjs';
 export const PROPERTIES = {
     'nothing-hidden': nothingHidden,
     'blame-is-current': blameIsCurrent,
+    'longer-decides': longerDecides,
     'status-follows': statusFollows,
 };

@@ -9,6 +9,8 @@ export function statusFollows({ program, run }, expect) {
     }
     const test = program.json(['test', run.file, '--jobs', '1']);
     expectStatus(test, expect);
-    expect((test.exitStatus === 1) === (run.result.exitStatus === 1),
-        'only one of run and test fails', run.result, test);
+    const repeated = run.result.targets?.length > 0 ? program.json(['run', run.file, '--jobs', '1']) : run.result;
+    expectStatus(repeated, expect);
+    expect((test.exitStatus === 1) === (repeated.exitStatus === 1),
+        'only one of run and test fails', repeated, test);
 }

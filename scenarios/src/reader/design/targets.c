@@ -409,6 +409,25 @@ static bool read_target(struct cs_reader *reader, const cJSON *item,
     return any && good;
 }
 
+const char *cs_target_member_of(const char *text)
+{
+    struct cs_decimal percent;
+    return cs_percent_read(text, &percent) ? "Availability" : "LongestOutage";
+}
+
+void cs_target_open(struct cs_reader *reader, struct cs_place place, cJSON *targets,
+                    const char *name)
+{
+    const cJSON *target = cs_json_member(targets, name);
+    if (cJSON_IsString(target)) {
+        const char *member = cs_target_member_of(target->valuestring);
+        cJSON *limit = cs_json_copy(reader->json, target);
+        cJSON *object = cs_json_object(reader->json, place);
+        cs_json_put(reader->json, targets, name, place, object);
+        cs_json_put(reader->json, object, member, place, limit);
+    }
+}
+
 /* The member that a word before a limit stands for, however it is spelled; else the word, which the
  * reader then refuses with the nearest one. */
 static const char *member_of(struct cs_arena *arena, const char *word)

@@ -3,6 +3,7 @@
 #define CS_SCENARIOS_TARGETS_H
 
 #include "models/design/design.h"
+#include "scenarios/src/reader/reader.h"
 #include "sim/base/text.h"
 
 /* The members of a target: "LongestOutage", the types of failure that may have a limit of their
@@ -17,6 +18,13 @@ extern const char *const cs_target_members[CS_TARGET_MEMBERS];
 /* Adds to a target what its service or role has to lose: nothing if it stores no data. */
 void cs_target_find_data(struct cs_arena *arena, const struct cs_design *design,
                          struct cs_service_target *target);
+
+/* The member that a target given as a text stands for: "Availability" for "99.9%". */
+const char *cs_target_member_of(const char *text);
+
+/* If the target of this name is a text, makes it an object, so that it can take further limits. */
+void cs_target_open(struct cs_reader *reader, struct cs_place place, cJSON *targets,
+                    const char *name);
 
 /* A limit of a target: "Log in", "Storage", "1h". That of "DataLossAfter" is "Node,Storage". */
 struct cs_target_part {

@@ -1,4 +1,4 @@
-#include "cli/require_targets.h"
+#include "cli/target_status.h"
 
 #include <string.h>
 
@@ -22,7 +22,7 @@ bool cs_require_run_targets(const struct cs_args *args, const struct cs_scenario
     return any;
 }
 
-bool cs_require_campaign_targets(const struct cs_args *args, const struct cs_scenario *scenario)
+bool cs_require_any_target(const struct cs_args *args, const struct cs_design *design)
 {
     if (!cs_args_has(args, "require-targets")) {
         return true;
@@ -32,13 +32,13 @@ bool cs_require_campaign_targets(const struct cs_args *args, const struct cs_sce
                                    "result of its own");
         return false;
     }
-    if (scenario->design->n_targets > 0) {
+    if (design->n_targets > 0) {
         return true;
     }
     (void)cs_usage_error(args,
                          "--require-targets: %s has no target. Add one, such "
                          "as --target \"SERVICE=99.9%%\"",
-                         scenario->file);
+                         design->file != NULL ? design->file : args->operands[0]);
     return false;
 }
 
@@ -63,21 +63,20 @@ bool cs_require_outage_targets(const struct cs_args *args, const struct cs_scena
     return any;
 }
 
-int cs_status_of_target(enum cs_target_result result)
+int cs_status_of_target(const struct cs_args *args, const char *target,
+                        enum cs_target_result result)
 {
-    return result == CS_TARGET_MET      ? CS_EXIT_HELD
-           : result == CS_TARGET_MISSED ? CS_EXIT_FAILED
-                                        : CS_EXIT_UNDECIDED;
-}
-
-int cs_require_target(const struct cs_args *args, const char *target, enum cs_target_result result)
-{
-    if (result == CS_TARGET_MET || !cs_args_has(args, "require-targets")) {
+    const bool is_required = cs_args_has(args, "require-targets");
+    const bool shows_misses = args->command == &cs_command_compare ||
+                              args->command == &cs_command_sweep;
+    const bool needs_option = shows_misses || result == CS_TARGET_NONE;
+    if (result == CS_TARGET_MET || (needs_option && !is_required)) {
         return CS_EXIT_HELD;
     }
-    cs_say("--require-targets: the %s is %s", target,
-           result == CS_TARGET_NONE ? "not tested" : cs_target_words[result]);
-    return cs_status_of_target(result);
+    if (needs_option) {
+        cs_say("--require-targets: the %s is %s", target, cs_target_word(result));
+    }
+    return result == CS_TARGET_MISSED ? CS_EXIT_FAILED : CS_EXIT_UNDECIDED;
 }
 
 static const char *say_kind(struct cs_arena *arena, enum cs_sizing_target_kind kind)
@@ -89,17 +88,13 @@ static const char *say_kind(struct cs_arena *arena, enum cs_sizing_target_kind k
                                             : "data loss target";
 }
 
-int cs_require_status(const struct cs_args *args, const struct cs_sizing *sizing,
-                      const char *design)
+int cs_status_of_targets(const struct cs_args *args, const struct cs_sizing *sizing,
+                         const char *design)
 {
-    if (!cs_args_has(args, "require-targets")) {
-        return CS_EXIT_HELD;
-    }
     const char *in = design == NULL ? "" : cs_arena_printf(args->arena, " in %s", design);
     int status = CS_EXIT_HELD;
-    bool any = sizing->n_untested > 0;
     for (size_t i = 0; i < sizing->n_untested; i++) {
-        status = cs_require_target(
+        status = cs_status_of_target(
             args, cs_arena_printf(args->arena, "target of %s%s", sizing->untested[i], in),
             CS_TARGET_NONE);
     }
@@ -107,21 +102,13 @@ int cs_require_status(const struct cs_args *args, const struct cs_sizing *sizing
     for (size_t i = 0; i < sizing->n_services * CS_SIZING_TARGET_KINDS; i++) {
         const struct cs_sizing_service *service = &sizing->services[i / CS_SIZING_TARGET_KINDS];
         enum cs_sizing_target_kind kind = (enum cs_sizing_target_kind)(i % CS_SIZING_TARGET_KINDS);
-        enum cs_target_result result = cs_result_of_target(service, kind);
-        any = any || result != CS_TARGET_NONE;
-        if (result != CS_TARGET_NONE && result != CS_TARGET_MET) {
+        if (cs_has_target_of(service, kind)) {
             const char *target = cs_arena_printf(args->arena, "%s of %s%s",
                                                  say_kind(args->arena, kind),
                                                  cs_story_name(service->subject), in);
-            status = cs_worse(status, cs_require_target(args, target,
-                                                        cs_is_untested(service, kind) &&
-                                                                result != CS_TARGET_MISSED
-                                                            ? CS_TARGET_NONE
-                                                            : result));
+            status = cs_worse(
+                status, cs_status_of_target(args, target, cs_result_of_target(service, kind)));
         }
     }
-    if (!any) {
-        cs_say("--require-targets: no service%s has a target that a campaign can judge", in);
-    }
-    return any ? status : CS_EXIT_UNDECIDED;
+    return status;
 }

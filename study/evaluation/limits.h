@@ -1,0 +1,19 @@
+/* study/evaluation/limits.h: a campaign takes its verdicts on limits from the single failures. What
+ * it counts itself is only how often a limit is exceeded. */
+#ifndef CS_STUDY_EVALUATION_LIMITS_H
+#define CS_STUDY_EVALUATION_LIMITS_H
+
+#include "study/batch.h"
+#include "study/evaluation/goals.h"
+
+/* Gives each limit in `sizing` the verdict of its goal. `standings` is by goal; the texts are
+ * copied into the arena. */
+void cs_limits_enter(struct cs_arena *arena, const struct cs_goals *goals,
+                     const struct cs_goal_standing *standings, struct cs_sizing *sizing);
+
+/* Simulates the single failures of the campaign's design, if it has a limit, and enters the
+ * verdicts. False when the user interrupted it: the limits then stay undecided. */
+CS_MUST_USE bool cs_limits_judge(struct cs_arena *arena, const struct cs_scenario *scenario,
+                                 const struct cs_workers *workers, struct cs_sizing *sizing);
+
+#endif

@@ -1,0 +1,114 @@
+// With targets near the design's own figures, no command prints a miss and exits with 0, and all
+// commands that judge a target give the same verdict.
+import { Design, each, LONG_YEARS } from '../design.mjs';
+import { isXProtect } from '../options.mjs';
+
+/** @import { Check } from '../property.mjs' */
+/** @import { Json } from '../program.mjs' */
+/** @import { Sample } from '../generator.mjs' */
+
+const FACTORS = [0.6, 0.85, 1.15, 1.6, 3]; // of the design's own figure
+const YEAR_US = 365 * 24 * 3600e6;
+const LASTING_S = 20 * 3600; // stands for an outage until repair
+const PRINTED_MISS = /\b(?<!probably )(miss|misses|missed)\b/i;
+const YEARS = ['--years', `${LONG_YEARS}`];
+const ONE_THREAD = ['--jobs', '1'];
+
+/**
+ * The sample's design with one target, whose limit is drawn for `kind`.
+ * @param {Sample} sample
+ * @param {'availability' | 'outage'} kind
+ */
+function withNearTarget({ design, options, targets, random }, kind) {
+    const subject = isXProtect(options)
+        ? random.pick('subject near its figure', ['Log in', 'Recording', 'Live and playback'])
+        : `${targets[0]?.subject}`;
+    const factor = random.pick(`factor of the ${kind}`, FACTORS);
+    /** @type {(name: string, target: Json) => Design} */
+    const withTarget = (name, target) => design.edited(name, content => { content.Targets = { [subject]: target }; });
+    const probe = withTarget('probe', { Node: '1s' });
+    if (kind === 'availability') {
+        const downtime = Math.max(.../** @type {Json[]} */ (probe.campaign(LONG_YEARS).subjects)
+            .map(it => it.downtimeYear_us.value));
+        return withTarget('near-year', { Availability: Number((100 - 100 * factor * downtime / YEAR_US).toFixed(4)) });
+    }
+    const worst = /** @type {Json[]} */ (probe.weakPoints().verdicts).find(it => it.type === 'node');
+    const seconds = worst?.ongoing ? LASTING_S : (worst?.longest_us ?? 0) / 1e6;
+    return withTarget('near-limit', { Node: `${Math.ceil(factor * seconds)}s` });
+}
+
+/** @param {Sample} sample */
+const assessOptions = ({ forbidden }) => [...YEARS, ...each('--forbid', ['architecture', ...forbidden]), ...ONE_THREAD];
+
+/**
+ * A scenario with the loss of a server, whose limit the run itself meets and some repetitions miss.
+ * @param {Sample} sample
+ */
+function nearScenario(sample) {
+    const design = withNearTarget(sample, 'outage');
+    const { program } = design;
+    const action = /** @type {Json[]} */ (design.ask('faults').failures)
+        .map(it => it.steps[0].action).find(it => it.do === 'PowerLoss');
+    const scenario = { design: design.file, until: '3h', actions: [{ ...action, at: '10m' }] };
+    program.write('near-probe.json', scenario);
+    const own = program.json(['run', 'near-probe.json', '--runs', '1']).targets;
+    const limit = `${Math.ceil(Math.max(...own.map((/** @type {Json} */ it) => it.longest_us)) / 1e6) + 1}s`;
+    const [subject] = Object.keys(design.content().Targets);
+    program.write('near-test.json', { ...scenario, targets: { [`${subject}`]: { Node: limit } } });
+    return 'near-test.json';
+}
+
+/** @type {Check} */
+function greenMeansMet(sample, expect) {
+    const { program } = sample.design;
+    const [limited, yearly] = [withNearTarget(sample, 'outage'), withNearTarget(sample, 'availability')];
+    const scenario = nearScenario(sample);
+    const lines = [
+        ['run', scenario, ...ONE_THREAD],
+        ['run', scenario, '--quiet'],
+        ['test', scenario, '--details'],
+        ['init', 'suite', 'near-suite', '--design', limited.file],
+        ['test', 'near-suite', '--strict'],
+        ['weak-points', limited.file, '--single-only', ...ONE_THREAD],
+        ...[limited, yearly].flatMap(({ file }) => [
+            ['campaign', file, ...YEARS, ...ONE_THREAD],
+            ['assess', file, '--quiet', ...assessOptions(sample)],
+            ['compare', file, '--with', 'Title=Other', '--years', '100', '--require-targets', ...ONE_THREAD],
+        ]),
+    ];
+    for (const result of lines.map(line => program.text(line))) {
+        expect(result.exitStatus !== 0 || !PRINTED_MISS.test(result.text.replace(/\s+/g, ' ')),
+            'the exit status is 0, but a miss is printed', result);
+    }
+}
+
+/** @param {string[]} verdicts */
+const worstOf = verdicts => ['missed', 'undecided', 'met'].find(it => verdicts.includes(it)) ?? 'not tested';
+
+/** @type {Check} */
+function designHasOneVerdict(sample, expect) {
+    for (const kind of /** @type {const} */ (['outage', 'availability'])) {
+        const design = withNearTarget(sample, kind);
+        const [campaign, assessment] = [design.campaign(LONG_YEARS), design.ask('assess', ...assessOptions(sample))];
+        const inYears = worstOf(/** @type {Json[]} */ (campaign.subjects)
+            .map(({ target }) => (kind === 'outage' ? target.outageResult : target.result)));
+        const assessed = worstOf(/** @type {Json[]} */ (assessment.before.givenTargets).map(it => it.result));
+        expect(inYears === assessed, `campaign says ${inYears}, and assess ${assessed}`, campaign, assessment);
+        if (kind === 'outage') {
+            const weakPoints = design.weakPoints();
+            const alone = worstOf([weakPoints.summary.verdict]);
+            expect(alone === assessed, `weak-points says ${alone}, and assess ${assessed}`, weakPoints, assessment);
+        }
+    }
+}
+
+/** @type {Check} */
+function runHasOneVerdict(sample, expect) {
+    const scenario = new Design(sample.design.program, nearScenario(sample).replace('.json', ''));
+    const [run, test] = [scenario.run(), scenario.ask('test')];
+    const isMissed = /** @type {Json[]} */ (run.targets).some(it => it.verdictOfAllRuns === 'fail');
+    expect(!isMissed || test.exitStatus === 1, 'run misses a target, but test does not fail', run, test);
+    expect((run.exitStatus === 1) === (test.exitStatus === 1), 'only one of run and test fails', run, test);
+}
+
+export default [greenMeansMet, designHasOneVerdict, runHasOneVerdict];
