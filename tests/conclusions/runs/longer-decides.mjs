@@ -17,13 +17,14 @@ export function longerDecides({ program, scenario, run }, expect) {
         }
         return kind === 'client' ? [{ client: name, is: 'working', atEnd: true }] : [];
     });
-    const resource = subjects.findLast(([kind]) => kind === 'resource')?.[1];
-    const retries = ['BreakService', 'KillService'].map(verb =>
-        ({ at: '5m', do: verb, resource, mayHaveNoEffect: true }));
-    for (const [name, actions] of Object.entries({ own: scenario.actions, retries: resource && retries })) {
-        if (!actions) {
-            continue;
-        }
+    // A role works without the Agent, so nothing ends its retries.
+    const resources = subjects.filter(([kind]) => kind === 'resource').map(([, name]) => name);
+    const broken = resources.length === 0 ? []
+        : [...resources.filter(name => name === 'SQL Server Agent'), resources.at(-1)];
+    const timelines = [scenario.actions, ...broken.map(resource => ['BreakService', 'KillService']
+        .map(verb => ({ at: '5m', do: verb, resource, mayHaveNoEffect: true })))];
+    for (const [place, actions] of timelines.entries()) {
+        const name = `longer-${place}`;
         program.write(`${name}.json`, { ...scenario, actions, expect: wanted });
         const results = LONGER.map(until =>
             program.json(['run', `${name}.json`, '--runs', '1', '--until', until]));
