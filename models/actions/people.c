@@ -1,5 +1,6 @@
 /* models/actions/people.c: what people do beside the cluster's own cmdlets: services, the Server
  * Configurator, installing, certificates. */
+#include "models/sql/data_places.h"
 #include "models/actions/defects.h"
 #include "models/actions/procedures.h"
 #include "models/actions/verbs.h"
@@ -573,7 +574,11 @@ PERSON(install_updates)
 
 static const char *no_backups(const struct cs_world *w, int database)
 {
-    return w->design->sql.databases[database].backup.text[0] == '\\'
+    const struct cs_address *backup = &w->design->sql.databases[database].backup;
+    const bool is_on_disk = cs_backup_place(w->design, database).type == CS_PLACE_STORAGE &&
+                            backup->computer == CS_NONE && backup->resource == CS_NONE &&
+                            cs_own_drive(w->design, backup->text) != 0;
+    return backup->text[0] == '\\' && !is_on_disk
                ? "the computer with the backups cannot be reached"
                : "the disk with the backups cannot be reached";
 }

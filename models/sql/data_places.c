@@ -47,16 +47,52 @@ static int drive_of(const char *path)
     return letter >= 'A' && letter <= 'Z' && path[1] == ':' ? letter : 0;
 }
 
+static bool is_host(const char *host, size_t length, const char *name)
+{
+    bool is_same = length == strlen(name);
+    for (size_t i = 0; is_same && i < length; i++) {
+        is_same = (host[i] | ' ') == (name[i] | ' '); /* in any case */
+    }
+    return is_same;
+}
+
+int cs_own_drive(const struct cs_design *design, const char *path)
+{
+    if (path == NULL || strncmp(path, "\\\\", 2) != 0) {
+        return drive_of(path);
+    }
+    const char *host = path + 2;
+    const size_t length = strcspn(host, "\\");
+    const char *share = host + length + (host[length] != '\0');
+    if (is_host(host, length, "?") || is_host(host, length, ".")) {
+        return drive_of(share);
+    }
+    const struct cs_address address = cs_address_resolve(design, host);
+    const bool is_own = address.node != CS_NONE || address.resource != CS_NONE ||
+                        (address.computer != CS_NONE && address.computer == design->sql.computer) ||
+                        is_host(host, length, "localhost") || is_host(host, length, "127.0.0.1");
+    const bool is_of_volume = strcspn(share, "\\") == 2 && share[1] == '$';
+    return is_own && is_of_volume ? drive_of((const char[]){share[0], ':'}) : 0;
+}
+
+static int shared_disk_of(const struct cs_design *design, int drive)
+{
+    for (int disk = 0; drive != 0 && disk < design->n_disks; disk++) {
+        if (drive_of(design->disks[disk].volume) == drive) {
+            return disk;
+        }
+    }
+    return CS_NONE;
+}
+
 static struct cs_data_place place_of_drive(const struct cs_design *design, int database, int drive)
 {
     const struct cs_database *it = &design->sql.databases[database];
     if (design->sql.computer != CS_NONE && it->disk == CS_NONE) {
         return cs_machine_place(design, design->n_nodes + design->sql.computer);
     }
-    for (int disk = 0; disk < design->n_disks; disk++) {
-        if (drive_of(design->disks[disk].volume) == drive) {
-            return (struct cs_data_place){CS_PLACE_STORAGE, disk};
-        }
+    if (shared_disk_of(design, drive) != CS_NONE) {
+        return (struct cs_data_place){CS_PLACE_STORAGE, shared_disk_of(design, drive)};
     }
     int machine = design->sql.computer != CS_NONE ? design->n_nodes + design->sql.computer
                   : design->n_nodes == 1          ? 0
@@ -85,6 +121,14 @@ static struct cs_data_place place_of_role(const struct cs_design *design, int gr
 struct cs_data_place cs_backup_place(const struct cs_design *design, int database)
 {
     const struct cs_address *backup = &design->sql.databases[database].backup;
+    const int drive = cs_own_drive(design, backup->text);
+    const int disk = shared_disk_of(design, drive);
+    if (disk != CS_NONE && (backup->node != CS_NONE || backup->resource != CS_NONE)) {
+        return (struct cs_data_place){CS_PLACE_STORAGE, disk};
+    }
+    if (drive != 0 && backup->node == CS_NONE) {
+        return place_of_drive(design, database, drive);
+    }
     if (backup->computer != CS_NONE || backup->node != CS_NONE) {
         return cs_machine_place(
             design, backup->node != CS_NONE ? backup->node : design->n_nodes + backup->computer);
@@ -92,18 +136,11 @@ struct cs_data_place cs_backup_place(const struct cs_design *design, int databas
     if (backup->resource != CS_NONE) {
         return place_of_role(design, design->resources[backup->resource].group);
     }
-    if (drive_of(backup->text) != 0) {
-        return place_of_drive(design, database, drive_of(backup->text));
-    }
     if (backup->text == NULL || design->storage == NULL) {
         return unknown;
     }
     const char *name = backup->text + strspn(backup->text, "\\");
-    size_t length = strcspn(name, "\\");
-    bool is_storage = length == strlen(design->storage);
-    for (size_t i = 0; is_storage && i < length; i++) {
-        is_storage = (name[i] | ' ') == (design->storage[i] | ' '); /* in any case */
-    }
+    const bool is_storage = is_host(name, strcspn(name, "\\"), design->storage);
     return is_storage ? (struct cs_data_place){CS_PLACE_STORAGE, CS_NONE} : unknown;
 }
 

@@ -29,6 +29,10 @@ struct cs_data_place cs_machine_place(const struct cs_design *design, int machin
 struct cs_data_place cs_database_place(const struct cs_design *design, int database);
 struct cs_data_place cs_backup_place(const struct cs_design *design, int database);
 
+/* The capital letter of the drive that a path names on the machines of SQL Server: in "S:\Backup",
+ * or as an administrative share such as "\\N1\S$\Backup". 0: it names none. `path` may be NULL. */
+int cs_own_drive(const struct cs_design *design, const char *path);
+
 /* The copies that the action destroys, in a place or of a database. */
 unsigned cs_place_destroyed(const struct cs_design *design, struct cs_data_place place,
                             const struct cs_action_spec *action);

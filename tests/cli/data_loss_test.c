@@ -29,6 +29,21 @@ Test(data_loss, backups_are_lost_with_their_disk_or_storage)
     expect_has(RUN "--fault 'FailDisk Log' --fault 'FailDisk Data at 20m'", 1, ALL_LOST);
 }
 
+Test(data_loss, an_administrative_share_is_where_its_volume_is)
+{
+#define SHARE(host, name)                                                                          \
+    DESIGN("", ".SqlServer.Databases[].BackupTarget = \"\\\\\\\\" host "\\\\" name "\\\\Dumps\"")
+    expect_has(SHARE("N2", "s$") RUN "--fault 'FailDisk Data'", 1, ALL_LOST);
+    expect_has("@ check d.json --details --width 200", 0, "are on the storage they protect");
+    expect_has(SHARE("SQL", "S$") RUN "--fault 'FailDisk Data'", 1, ALL_LOST);
+    expect_has(SHARE("localhost", "S$") RUN "--fault 'FailDisk Data'", 1, ALL_LOST);
+    expect_has(SHARE("?", "S:") RUN "--fault 'FailDisk Data'", 1, ALL_LOST);
+    expect_has(SHARE("N2", "T$") RUN "--fault 'FailDisk Data'", 0, MET);
+    expect_has(SHARE("N2", "D$") RUN "--fault FailStorage", 0, MET);
+    expect_has(SHARE("N2", "SQL$") RUN "--fault FailStorage", 0, MET);
+    expect_has(SHARE("BACKUP1", "S$") RUN "--fault FailStorage", 0, MET);
+}
+
 Test(data_loss, a_room_without_power_loses_no_data_but_puts_its_backups_at_risk)
 {
 #define IN(room) "(.Computers[] | select(.Name == \"BACKUP1\")).FaultDomain = \"Room " room "\""

@@ -1,4 +1,5 @@
 #include "scenarios/src/check/check.h"
+#include "models/sql/data_places.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -355,7 +356,7 @@ char cs_drive_letter(const char *path)
 
 int cs_disk_of_path(const struct cs_design *design, const char *path)
 {
-    char letter = cs_drive_letter(path);
+    const int letter = cs_own_drive(design, path);
     for (int i = 0; letter != '\0' && i < design->n_disks; i++) {
         if (cs_drive_letter(design->disks[i].volume) == letter) {
             return i;
