@@ -96,23 +96,6 @@ static bool read_setting(const struct cs_export_row *row, const char *name, int6
     return found;
 }
 
-/* Designs require that a setting across subnets is at least the one within a subnet. */
-static int64_t least_across_subnets(const struct cs_draft *draft, const struct cs_export_row *row,
-                                    const char *name)
-{
-    const char *same = strcmp(name, "CrossSubnetDelay") == 0       ? "SameSubnetDelay"
-                       : strcmp(name, "CrossSubnetThreshold") == 0 ? "SameSubnetThreshold"
-                                                                   : NULL;
-    for (size_t i = 0; same != NULL && i < CS_LEN(settings); i++) {
-        int64_t value = 0;
-        if (strcmp(settings[i].name, same) == 0) {
-            return read_setting(row, same, &value) ? within_range(draft, &settings[i], value)
-                                                   : default_of(draft, &settings[i]);
-        }
-    }
-    return ABSENT;
-}
-
 /* Whether Get-Cluster or one of its kin always has the setting. Parameters vary with the type. */
 static bool is_expected(const struct cs_draft_setting *setting)
 {
@@ -121,25 +104,6 @@ static bool is_expected(const struct cs_draft_setting *setting)
         "LinkDownTime",   "PDORemovePeriod", "ArbitrationDelay"};
     return strcmp(source_of(setting->scope), "Get-ClusterParameter") != 0 &&
            !cs_is_one_of(setting->name, others, CS_LEN(others));
-}
-
-static void note_change(struct cs_draft *draft, bool is_raised, const char *change)
-{
-    bool has_routes = false;
-    for (int i = 0; i < draft->n_networks; i++) {
-        has_routes = has_routes || draft->networks[i].routed_to != 0;
-    }
-    if (!is_raised) {
-        cs_draft_note(draft, CS_IMPORT_ASSUMED, CS_DRAFT_ESSENTIAL,
-                      "[A setting|Settings] outside the range that can be simulated [is|are] "
-                      "changed: {}.",
-                      change);
-    } else {
-        cs_draft_note(draft, CS_IMPORT_ASSUMED, has_routes ? CS_DRAFT_ESSENTIAL : CS_DRAFT_DETAIL,
-                      "A design allows no lower value across subnets than within one, so [this "
-                      "is|these are] raised: {}.",
-                      change);
-    }
 }
 
 static void put_setting(struct cs_draft *draft, struct cs_text *out,
@@ -156,18 +120,17 @@ static void put_setting(struct cs_draft *draft, struct cs_text *out,
         return; /* that of the resource type, as in a design */
     }
     int64_t value = within_range(draft, setting, exported);
-    int64_t least = least_across_subnets(draft, row, setting->name);
-    bool is_raised = value < least;
-    value = is_raised ? least : value;
     if (value != exported) {
         cs_json_begin(out, setting->name, "{");
         cs_json_integer(out, "value", value);
         cs_json_text(out, "provenance", "assumed");
         cs_json_text(out, "source", cs_arena_printf(draft->arena, "instead of %" PRId64, exported));
         cs_text_puts(out, "}");
-        note_change(draft, is_raised,
-                    cs_arena_printf(draft->arena, "%s of %s from %" PRId64 " to %" PRId64,
-                                    setting->name, of, exported, value));
+        cs_draft_note(draft, CS_IMPORT_ASSUMED, CS_DRAFT_ESSENTIAL,
+                      "[A setting|Settings] outside the range that can be simulated [is|are] "
+                      "changed: {}.",
+                      cs_arena_printf(draft->arena, "%s of %s from %" PRId64 " to %" PRId64,
+                                      setting->name, of, exported, value));
     } else if (is_exported &&
                (value != default_of(draft, setting) || !is_confirmed(draft, setting->name))) {
         cs_draft_put_configured(out, setting->name, value,

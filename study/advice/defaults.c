@@ -160,7 +160,7 @@ static void reset(const struct cs_evidence *e, const struct owner *owner, int pr
                      "%s.%s", owner->by_name, cs_props[property].name);
 }
 
-/* The property that Windows wants at least as high as this one; CS_NONE. */
+/* The property that should be at least as high as this one; CS_NONE. */
 static int upper_bound_of(int property)
 {
     return property == CS_P_SAME_SUBNET_DELAY       ? CS_P_CROSS_SUBNET_DELAY

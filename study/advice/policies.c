@@ -499,7 +499,7 @@ static bool set_cluster(const struct cs_evidence *e, const char *property, int64
         return false;
     }
     cs_candidate_set(e->arena, c, c->words.value, "Cluster.%s", property);
-    /* Windows refuses a SameSubnetThreshold above CrossSubnetThreshold. */
+    /* Microsoft advises against a SameSubnetThreshold above CrossSubnetThreshold. */
     if (c->title == CS_T_ADVICE_TOLERANCE && settings[CS_P_CROSS_SUBNET_THRESHOLD].value < value) {
         cs_candidate_set(e->arena, c, c->words.value, "Cluster.CrossSubnetThreshold");
     }

@@ -470,11 +470,11 @@ Test(imported_design, settings_are_configured_or_changed_with_a_note)
     cr_expect_eq(props[CS_P_SAME_SUBNET_THRESHOLD].value, 30);
     cr_expect_eq(props[CS_P_SAME_SUBNET_THRESHOLD].provenance, CS_PROV_GIVEN);
     cr_expect_str_eq(props[CS_P_SAME_SUBNET_THRESHOLD].source, "Get-Cluster");
-    cr_expect_eq(props[CS_P_CROSS_SUBNET_THRESHOLD].provenance, CS_PROV_ASSUMED);
+    cr_expect_eq(props[CS_P_CROSS_SUBNET_THRESHOLD].value, 25);
+    cr_expect_eq(props[CS_P_CROSS_SUBNET_THRESHOLD].provenance, CS_PROV_GIVEN);
     cr_expect_eq(cs_export_loaded(&made, "DB Engine")->props[CS_P_HEALTH_CHECK_TIMEOUT].value,
                  60000);
-    HAS(made.said, "within one, so this is raised: CrossSubnetThreshold of HARBOUR from 25 to 30");
-    LACKS(made.imported->json, "from 25 to 30"); /* it has no effect in one subnet */
+    LACKS(made.said, "CrossSubnetThreshold");
     HAS(made.said, "QuarantineThreshold of HARBOUR from 4294967295 to 3");
     HAS(made.said, "Failback of DB is left out");
     HAS(made.imported->json, "\"LowerQuorumPriorityNodeID\": { \"value\": 2,");

@@ -235,15 +235,6 @@ static const struct mistake in_designs[] = {
     {"a property as a text", "\"2019\"", "\"2019\", \"SameSubnetThreshold\": \"5\"", NULL, NULL,
      "d.json:2:74: $.Cluster.SameSubnetThreshold: Found \"5\", expected an integer from "
      "3 to 120 heartbeats. Remove the quotes around the number.\n"},
-    {"same subnet above cross subnet", "\"2019\"", "\"2019\", \"SameSubnetThreshold\": 30", NULL,
-     NULL,
-     "d.json:2:74: $.Cluster.SameSubnetThreshold: SameSubnetThreshold is 30, higher than "
-     "CrossSubnetThreshold (20). Set the CrossSubnet value to the SameSubnet value or "
-     "higher.\n"},
-    {"cross subnet delay below same subnet", "\"2019\"", "\"2019\", \"CrossSubnetDelay\": 500",
-     NULL, NULL,
-     "d.json:2:71: $.Cluster.CrossSubnetDelay: CrossSubnetDelay is 500, lower than SameSubnetDel"
-     "ay (1000). Set the CrossSubnet value to the SameSubnet value or higher.\n"},
     {"a flag of two", "\"2019\"", "\"2019\", \"DynamicQuorum\": 2", NULL, NULL,
      "d.json:2:68: $.Cluster.DynamicQuorum: Found 2, expected 0 or 1 (false or true).\n"},
     {"a duration without a unit", "\"2019\"", "\"2019\", \"ServiceRestartDelay\": 60", NULL, NULL,

@@ -364,6 +364,18 @@ static void check_polls(struct cs_checking *c, int r)
 
 /* ---- The cluster ---- */
 
+/* Microsoft advises this order, but Windows accepts any (facts 1.1.b). */
+static void check_heartbeat_order(struct cs_checking *c, enum cs_prop_id same,
+                                  enum cs_prop_id cross)
+{
+    const struct cs_setting *props = c->design->props;
+    const cJSON *place = cs_place_of(c->cluster, cs_props[same].name);
+    CS_FIND_IF(props[same].value > props[cross].value, c, CS_K_POLICY_SUBNETS,
+               place != c->cluster ? place : cs_place_of(c->cluster, cs_props[cross].name),
+               "%s is %lld, higher than %s (%lld)", cs_props[same].name,
+               (long long)props[same].value, cs_props[cross].name, (long long)props[cross].value);
+}
+
 static void check_cluster(struct cs_checking *c)
 {
     const struct cs_setting *props = c->design->props;
@@ -377,7 +389,8 @@ static void check_cluster(struct cs_checking *c)
                "A node is removed after %s without heartbeats", milliseconds(c, detection));
     CS_FIND_IF(silence > LONGEST, c, CS_K_POLICY_HEARTBEAT_LONG, place,
                "A failed node is detected only after %s", milliseconds(c, detection));
-    cs_applies(c, CS_K_POLICY_SUBNETS);
+    check_heartbeat_order(c, CS_P_SAME_SUBNET_THRESHOLD, CS_P_CROSS_SUBNET_THRESHOLD);
+    check_heartbeat_order(c, CS_P_SAME_SUBNET_DELAY, CS_P_CROSS_SUBNET_DELAY);
     int64_t drain = prop(props, CS_P_DRAIN_ON_SHUTDOWN);
     if (drain != CS_ABSENT) {
         CS_FIND_IF(drain == 0, c, CS_K_POLICY_DRAIN, cs_place_of(c->cluster, "DrainOnShutdown"),

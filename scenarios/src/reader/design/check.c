@@ -3,29 +3,6 @@
 
 #include "scenarios/src/reader/design/design_reader.h"
 
-/* SameSubnet… must not be above CrossSubnet… (facts 1.1.b). */
-static void check_order(struct cs_design_reader *d, enum cs_prop_id same, enum cs_prop_id cross)
-{
-    const struct cs_setting *props = d->design->props;
-    if (d->cluster == NULL || props[same].value <= props[cross].value) {
-        return;
-    }
-    const cJSON *item = cs_json_member(d->cluster, cs_props[same].name);
-    bool at_same = item != NULL;
-    if (item == NULL) {
-        item = cs_json_member(d->cluster, cs_props[cross].name);
-    }
-    if (item == NULL) {
-        return; /* two defaults: not the owner's mistake */
-    }
-    enum cs_prop_id other = at_same ? cross : same;
-    enum cs_prop_id own = at_same ? same : cross;
-    cs_objection(d->reader, CS_K_POLICY_SUBNETS, item, "%s is %lld, %s %s (%lld)",
-                 cs_props[own].name, (long long)props[own].value,
-                 at_same ? "higher than" : "lower than", cs_props[other].name,
-                 (long long)props[other].value);
-}
-
 static void check_internal_network(struct cs_design_reader *d, const cJSON *root)
 {
     const cJSON *list = cs_json_member(root, "Networks");
@@ -229,8 +206,6 @@ static void check_made_witness(struct cs_design_reader *d)
 
 void cs_design_check(struct cs_design_reader *d, const cJSON *root)
 {
-    check_order(d, CS_P_SAME_SUBNET_THRESHOLD, CS_P_CROSS_SUBNET_THRESHOLD);
-    check_order(d, CS_P_SAME_SUBNET_DELAY, CS_P_CROSS_SUBNET_DELAY);
     check_internal_network(d, root);
     struct walk resources = {
         .names = d->resources.names, .neighbours = providers_of, .place = expression_of};

@@ -246,8 +246,8 @@ static bool is_rate_or_duration(enum cs_unit unit)
     return unit != CS_UNIT_COUNT && unit != CS_UNIT_BOOL && unit != CS_UNIT_ENUM;
 }
 
-/* Windows refuses a SameSubnet value above the CrossSubnet one, so either may be given only to
- * allow the other. */
+/* Microsoft advises against a SameSubnet value above the CrossSubnet one, so either may be given
+ * only to keep that order. */
 static bool allows_other(const struct cs_design *design, int prop)
 {
     static const int pairs[][2] = {{CS_P_SAME_SUBNET_DELAY, CS_P_CROSS_SUBNET_DELAY},
