@@ -28,6 +28,9 @@ void cs_lose_quorum(struct cs_world *w, cs_nodes set, const char *from)
         cs_because(&w->kernel, why);
         cs_event_log(w, n, 1177, w->names.cluster);
         cs_event_log(w, n, 7024, w->names.service[n]);
+        if (!cs_has_network(w, n)) { /* the heartbeats ran out while it contested the witness */
+            cs_event_log(w, n, 1554, w->names.node[n]);
+        }
         cs_processes_end(w, n, "terminated");
         cs_because(&w->kernel, why);
         cs_tell_node(w, CS_CAST_SERVICE, n, CS_SVC_ON_TERMINATE, 0);
