@@ -428,7 +428,7 @@ struct cs_extra_equipment {
     const struct cs_upgrade *purchases; /* study/assess/result.h */
     size_t n_purchases;
     struct cs_price price;
-    bool can_split; /* a failover pair that loses changes in a split brain */
+    unsigned splits; /* of a pair that loses changes in a split brain: enum cs_split_cause */
 };
 
 enum { CS_SIZING_SETTINGS = 4 };

@@ -8,6 +8,7 @@
 #include "reports/document/advice.h"
 #include "reports/language/folders.h"
 #include "reports/language/numbers.h"
+#include "reports/language/split_words.h"
 
 /* The summary has three single failures and the first row of the other lists, and more while their
  * table stays within so many lines at 80 columns. A comparison needs that room for its own rows. */
@@ -610,7 +611,7 @@ const char *cs_weak_say_data_at_risk(const struct cs_weak_words *words,
 {
     const char *const *texts = words->language->texts;
     const bool is_all = risk->most == CS_TIME_MAX;
-    const char *split = risk->repair == NULL ? NULL : texts[CS_T_WAYS_SPLIT];
+    const char *split = cs_say_split(words->language, risk->splits);
     if (risk->disaster != NULL && !is_all) {
         const char *text = CS_WEAK_SAY(words, CS_T_WEAK_DISASTER, {"failure", risk->disaster});
         return split == NULL ? text : cs_arena_printf(words->arena, "%s %s", text, split);

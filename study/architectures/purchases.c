@@ -391,8 +391,7 @@ const struct cs_extra_equipment *cs_extra_equipment_of(struct cs_arena *arena,
             .purchases = quoted.list,
             .n_purchases = n,
             .price = cs_upgrades_price(arena, &quoted, cs_only(n) - 1)};
-        extras[d].can_split = design->pair.present &&
-                              cs_way_loss_of(arena, scenarios[d]).repair != NULL;
+        extras[d].splits = design->pair.present ? cs_way_loss_of(arena, scenarios[d]).splits : 0;
         differ = differ || n > 0;
     }
     return differ ? extras : NULL;

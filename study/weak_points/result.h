@@ -285,6 +285,7 @@ struct cs_data_at_risk {
     cs_time most;       /* CS_TIME_MAX: all */
     bool is_unknown;    /* the design doesn't say whether there are backups */
     const char *repair; /* of a network: writes are lost when it ends a split brain; else NULL */
+    unsigned splits;    /* all that causes a split brain: enum cs_split_cause */
     const struct cs_placement *placement; /* that the loss needs; NULL: as designed */
     const char
         *disaster; /* the failure of a rack, room or site that also takes the backups; NULL */

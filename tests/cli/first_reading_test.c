@@ -92,6 +92,16 @@ Test(first_reading, a_standby_for_an_edition_without_failover_recording_has_a_wa
         1, "need XProtect Expert or Corporate");
 }
 
+Test(first_reading, the_remedy_for_a_split_brain_fits_its_cause)
+{
+#define WEAK_PAIR "@ weak-points d.json --single-only" WIDE
+    expect_has(INIT("--template failover-pair --rooms 2") WEAK_PAIR
+               " --set ManagementServerFailover.SecondHeartbeatNetwork=false",
+               0, "Only a separate cable and a second route together prevent this.");
+    expect_lacks(WEAK_PAIR " --set ManagementServerFailover.SecondHeartbeatNetwork=true", 0,
+                 "A second link on a separate route prevents this.", "separate cable");
+}
+
 Test(first_reading, weak_points_names_the_data_at_risk_without_a_target_for_it)
 {
     expect_has(INIT("--template failover-pair") "@ weak-points d.json --single-only" WIDE, 0,

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "reports/campaigns/architectures/words.h"
+#include "reports/language/split_words.h"
 #include "reports/language/tasks.h"
 
 const char *cs_say_way(const struct cs_document *words, const struct cs_way *way)
@@ -125,7 +126,7 @@ const char *cs_say_way_risks(const struct cs_document *words, const struct cs_wa
                              const struct cs_subject *subjects, const struct cs_goal *goals,
                              size_t n_goals)
 {
-    const char *text = way->loss.repair == NULL ? NULL : cs_doc_fixed(words, CS_T_WAYS_SPLIT);
+    const char *text = cs_say_split(words->cover->language, way->loss.splits);
     if (way->warning != NULL) {
         text = cs_join(words, text, " ", CS_SAID(words, CS_T_WAYS_WARNING, {"text", way->warning}));
     }

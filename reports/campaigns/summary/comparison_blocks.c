@@ -3,6 +3,7 @@
 
 #include "reports/campaigns/architectures/words.h"
 #include "reports/campaigns/summary/ranges.h"
+#include "reports/language/split_words.h"
 
 static const char *say_design(const struct cs_document *document, const struct cs_pair *pair,
                               int side)
@@ -88,7 +89,7 @@ static void tell_extras(struct cs_document *document, const struct cs_comparison
         {cs_doc_fixed(document, CS_T_DESIGN), CS_ALIGN_START, 2},
         {cs_doc_fixed(document, CS_T_BUY_EXTRA), CS_ALIGN_START, 5},
         {cs_doc_fixed(document, CS_T_ASSESS_COST), CS_ALIGN_END, 0}};
-    const char *split = NULL;
+    const char *split[CS_SPLIT_BY_EITHER + 1] = {}; /* the designs with these causes */
     cs_doc_gap(document);
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t i = 0; i < summary->n_designs; i++) {
@@ -99,14 +100,16 @@ static void tell_extras(struct cs_document *document, const struct cs_comparison
         cs_tell_cell(document, parts != NULL ? parts : cs_doc_fixed(document, CS_T_NONE));
         cs_tell_cell(document,
                      extra->n_purchases == 0 ? "" : cs_say_price(document, &extra->price));
-        if (extra->can_split) {
-            split = cs_join(document, split, ", ",
-                            cs_design_letter(document->arena, summary->designs[i].design));
-        }
+        split[extra->splits] = cs_join(
+            document, split[extra->splits], ", ",
+            cs_design_letter(document->arena, summary->designs[i].design));
     }
-    if (split != NULL) {
-        cs_doc_text(document, CS_INK_PLAIN,
-                    cs_join(document, split, ": ", cs_doc_fixed(document, CS_T_WAYS_SPLIT)));
+    for (unsigned causes = CS_SPLIT_BY_NETWORK; causes <= CS_SPLIT_BY_EITHER; causes++) {
+        if (split[causes] != NULL) {
+            cs_doc_text(document, CS_INK_PLAIN,
+                        cs_join(document, split[causes], ": ",
+                                cs_say_split(document->cover->language, causes)));
+        }
     }
 }
 

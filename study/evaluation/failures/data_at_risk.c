@@ -3,6 +3,7 @@
 
 #include "models/sql/data_places.h"
 #include "study/faults/losses.h"
+#include "vocabulary/split_causes.h"
 
 /* Also if nobody knows how often. A mirrored disk has no rate because its arrays fail instead. */
 static bool can_happen(const struct cs_design *design, const struct cs_failure *failure)
@@ -28,6 +29,7 @@ struct cs_data_at_risk cs_data_at_risk(struct cs_arena *arena, const struct cs_w
                                                                  &all);
     struct cs_data_at_risk worst = {0};
     const char *disaster = NULL;
+    unsigned splits = 0;
     for (size_t i = 0; i < losses.count; i++) {
         const struct cs_failure *it = losses.list[i].failure;
         /* Corruption is left out: it can destroy the data in every architecture. */
@@ -40,6 +42,10 @@ struct cs_data_at_risk cs_data_at_risk(struct cs_arena *arena, const struct cs_w
         if (disaster == NULL && it->after >= CS_AFTER_RACK && it->after <= CS_AFTER_SITE &&
             losses.list[i].most == CS_TIME_MAX && !is_unknown) {
             disaster = cs_arena_strdup(arena, it->title);
+        }
+        if (counts && it->after == CS_AFTER_NETWORK && losses.list[i].most > 0) {
+            splits |= it->fault.steps->verb == CS_V_CUT_LINK ? CS_SPLIT_BY_LINK
+                                                             : CS_SPLIT_BY_NETWORK;
         }
         if (counts && worst.fault == NULL && (losses.list[i].most > 0 || is_unknown)) {
             worst = (struct cs_data_at_risk){
@@ -56,5 +62,6 @@ struct cs_data_at_risk cs_data_at_risk(struct cs_arena *arena, const struct cs_w
         }
     }
     worst.disaster = disaster;
+    worst.splits = worst.repair == NULL ? 0 : splits;
     return worst;
 }
