@@ -26,7 +26,8 @@ const char *cs_say_worst(const struct cs_document *words, const struct cs_goal *
         return cs_doc_fixed(words, CS_T_ALL_DATA);
     }
     if (standing->value == 0) {
-        return cs_doc_fixed(words, CS_T_NO_OUTAGE);
+        const bool is_of_data = goal->kind == CS_GOAL_DATA_LOSS || goal->unstored != NULL;
+        return cs_doc_fixed(words, is_of_data ? CS_T_ASSESS_NO_LOSS : CS_T_NO_OUTAGE);
     }
     const char *span = cs_weak_span(&weak, standing->value);
     if (standing->lasts) {
@@ -68,7 +69,7 @@ static const char *say_outcome(const struct cs_assessment_summary *summary,
 {
     const struct cs_document *words = summary->words;
     return standing->value == 0 && goal->types != 0
-               ? cs_doc_fixed(words, goal->unstored != NULL ? CS_T_ASSESS_NO_LOSS : CS_T_NO_OUTAGE)
+               ? cs_say_worst(words, goal, standing)
                : with_frequency(summary, goal, cs_say_worst(words, goal, standing), standing);
 }
 

@@ -143,3 +143,14 @@ Test(data_loss, assess_moves_the_backups)
 #define ASSESS "@ assess d.json --jobs 1 --width 200"
     expect_has(DESIGN("", ON("S")) ASSESS, 1, "Keep the backups on BACKUP1");
 }
+
+Test(data_loss, a_met_limit_promises_no_loss_and_says_nothing_of_outages)
+{
+#define ASSESS_WIDE "@ assess d.json --years 5 --width 200 "
+    expect_lacks("@ init design --template sql --target 'AppData=data loss 1m after a server "
+                 "failure' >d.json && " ASSESS_WIDE,
+                 0, "Met: no loss", "no outage");
+    expect_lacks("@ init design --template xprotect --target 'Recording=data loss 0s after a "
+                 "server failure' >d.json && " ASSESS_WIDE "--set XProtect.EdgeStorage=60d",
+                 0, "Met: no loss", "no outage");
+}
