@@ -318,6 +318,24 @@ static const char *nearest_variation(struct cs_arena *arena, const struct cs_par
     return best;
 }
 
+/* "UnplugCable" is spelled like "PlugCable", but means its opposite. NULL: it is no such name. */
+static const char *opposite_of_negated(const struct cs_catalogue *catalogue, const char *name)
+{
+    if (cs_lower(name[0]) != 'u' || cs_lower(name[1]) != 'n') {
+        return NULL;
+    }
+    for (size_t i = 0; i < catalogue->count; i++) {
+        const struct cs_failure *it = &catalogue->list[i];
+        if (it->repair.n_steps > 0 && cs_same_name(it->repair.name, name + 2)) {
+            return it->fault.name;
+        }
+        if (it->repair.n_steps > 0 && cs_same_name(it->fault.name, name + 2)) {
+            return it->repair.name;
+        }
+    }
+    return NULL;
+}
+
 /* The only place that the match's name fits; else SIZE_MAX, and the match says what else fits. */
 static size_t guess_place(struct cs_arena *arena, const struct cs_catalogue *catalogue,
                           struct cs_fault_match *match)
@@ -341,7 +359,8 @@ static size_t guess_place(struct cs_arena *arena, const struct cs_catalogue *cat
         return last;
     }
     match->several = count == 0 ? NULL : listed;
-    const char *nearest = cs_nearest(match->name, names, n_names);
+    const char *nearest = opposite_of_negated(catalogue, match->name);
+    nearest = nearest != NULL ? nearest : cs_nearest(match->name, names, n_names);
     nearest = nearest != NULL ? nearest : nearest_variation(arena, catalogue->parts, match->name);
     match->nearest = nearest != NULL ? nearest : failure_of_part(catalogue, match->name);
     return SIZE_MAX;
