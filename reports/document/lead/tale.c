@@ -370,6 +370,28 @@ static const char *time_to(const struct cs_summary *summary, const struct cs_rec
     return cs_doc_span(summary->report, help->t_us > since ? help->t_us - since : 0);
 }
 
+/* From the failure of the repaired part, which may have failed and been repaired before. */
+static const char *time_to_repair(const struct cs_summary *summary, const struct cs_record *repair)
+{
+    const struct cs_story *story = summary->report->story;
+    const struct cs_record *root = summary->ending.helped->root, *before = NULL;
+    const char *part = repair->kind == CS_KIND_REPAIR ? repair->subject : repair->object;
+    if (root == NULL || part == NULL) {
+        return time_to(summary, repair);
+    }
+    const struct cs_records repairs = cs_records_about(story, CS_KIND_REPAIR, part);
+    for (size_t i = 0; i < repairs.count && repairs.list[i] < repair; i++) {
+        before = strcmp(repairs.list[i]->what, repair->what) == 0 ? repairs.list[i] : before;
+    }
+    const struct cs_records faults = cs_records_after(cs_records_about(story, CS_KIND_FAULT, part),
+                                                      before != NULL && before > root ? before
+                                                                                      : root);
+    const bool is_of_root = cs_same_text(root->subject, part) && (before == NULL || before < root);
+    return !is_of_root && faults.count > 0 && faults.list[0] < repair
+               ? cs_doc_span(summary->report, repair->t_us - faults.list[0]->t_us)
+               : time_to(summary, repair);
+}
+
 static void say_repair(const struct cs_summary *summary, struct cs_text *out)
 {
     const struct cs_record *repair = summary->ending.repair;
@@ -384,7 +406,7 @@ static void say_repair(const struct cs_summary *summary, struct cs_text *out)
         : verb == CS_V_POWER_ON && root != NULL && root->kind == CS_KIND_ACTION
             ? CS_T_TALE_SWITCHED_ON
             : CS_T_TALE_REPAIR,
-        {"span", time_to(summary, repair)});
+        {"span", time_to_repair(summary, repair)});
 }
 
 static void say_action(const struct cs_summary *summary, struct cs_text *out)

@@ -1,6 +1,7 @@
 /* reports/language/outcome/blockers.c: see blockers.h. */
 #include "reports/language/outcome/blockers.h"
 
+#include "outcome/index.h"
 #include "outcome/lookup.h"
 #include "outcome/pool.h"
 #include "reports/language/outcome/story.h"
@@ -33,6 +34,22 @@ static size_t count_switches(const struct cs_story *story, const char *network)
     return count;
 }
 
+/* The wait for a retry after the last repair of the part that was repaired as the delay began. */
+static cs_time wait_after_repair(const struct cs_story *story, const struct cs_delay *delay,
+                                 const struct cs_record *wait)
+{
+    const struct cs_records repairs = cs_records_until(cs_records_of(story, CS_KIND_REPAIR),
+                                                       wait->value);
+    const struct cs_records first = cs_records_until(repairs, delay->blocker.record->t_us);
+    if (first.count == 0) {
+        return delay->span;
+    }
+    const struct cs_records same = cs_records_until(
+        cs_records_about(story, CS_KIND_REPAIR, first.list[first.count - 1]->subject), wait->value);
+    const cs_time left = wait->value - same.list[same.count - 1]->t_us;
+    return left < delay->span ? left : delay->span;
+}
+
 const char *cs_delay_text(const struct cs_story *story, const struct cs_delay *delay,
                           const char *cause)
 {
@@ -54,8 +71,9 @@ const char *cs_delay_text(const struct cs_story *story, const struct cs_delay *d
     bool is_after_repair = it->reason == CS_B_RETRY && wait != NULL &&
                            wait->t_us < it->record->t_us;
     other = is_after_repair ? cs_span_text(story, wait->value - wait->t_us) : other;
+    const cs_time span = is_after_repair ? wait_after_repair(story, delay, wait) : delay->span;
     return CS_FILLED(story->arena, story->language,
                      is_after_repair ? CS_T_BLOCKER_RETRY_REPAIRED : texts[it->reason],
                      {"name", cs_story_name(it->part)}, {"other", other}, {"cause", cause},
-                     {"span", cs_span_text(story, delay->span)});
+                     {"span", cs_span_text(story, span)});
 }
