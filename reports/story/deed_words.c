@@ -22,7 +22,7 @@ static const char *options_of(const struct cs_story *story, const struct cs_reco
 
 /* What stands in the holes of sentences for actions. */
 struct details {
-    struct cs_hole holes[19];
+    struct cs_hole holes[20];
     char texts[4][128];
 };
 
@@ -71,6 +71,7 @@ static void find_details(struct details *details, const char *what, const char *
                   {"allowDataLoss", is_forced ? "" : NULL},
                   {"powerLoss", is_unpowered ? "" : NULL},
                   {"modes", options},
+                  {"fails", NULL},
                   {"intact", NULL},
                   {"once", NULL},
                   {"volume", NULL},
@@ -119,6 +120,21 @@ static bool follows_damage(const struct cs_story *story, const struct cs_record 
     return false;
 }
 
+/* Whether the action starts a Cluster service that stops again as soon as it is loaded. */
+static bool is_failed_start(const struct cs_story *story, const struct cs_record *action)
+{
+    if (action->kind != CS_KIND_ACTION || !cs_is_verb(action->what, CS_V_START_CLUSTER_NODE)) {
+        return false;
+    }
+    const char *service = cs_arena_printf(story->arena, "service/%s",
+                                          cs_story_name(action->object));
+    const struct cs_records states = cs_records_after(
+        cs_records_about(story, CS_KIND_STATE, service), action);
+    return states.count > 1 && cs_story_root(story, states.list[0]) == action &&
+           cs_same_text(states.list[1]->what, "loaded") &&
+           cs_same_text(states.list[1]->to, "Stopped");
+}
+
 /* The sentence for an action, fault or repair; NULL when there is none. */
 static const char *find_deed(const struct cs_story *story, const struct cs_record *record,
                              struct details *details)
@@ -135,7 +151,8 @@ static const char *find_deed(const struct cs_story *story, const struct cs_recor
         cs_story_who(story, what, &who);
         details->holes[0].text = cs_text_keep(story->arena, &who);
     }
-    enum { INTACT = CS_LEN(details->holes) - 5, ONCE, VOLUME, POOL, OTHER };
+    enum { FAILS = CS_LEN(details->holes) - 6, INTACT, ONCE, VOLUME, POOL, OTHER };
+    details->holes[FAILS].text = is_failed_start(story, record) ? "" : NULL;
     const bool is_intact = cs_is_verb(record->what, CS_V_REPAIR_DISK) &&
                            !follows_damage(story, record);
     details->holes[INTACT].text = is_intact ? "" : NULL;
@@ -175,6 +192,7 @@ static bool has_options(const char *sentence)
     for (const char *open = strchr(sentence, '{'); open != NULL; open = strchr(open + 1, '{')) {
         if (strncmp(open, "{what}", strlen("{what}")) != 0 &&
             strncmp(open, "{~what}", strlen("{~what}")) != 0 &&
+            strncmp(open, "{fails}", strlen("{fails}")) != 0 &&
             strncmp(open, "{drain}", strlen("{drain}")) != 0) {
             return true;
         }

@@ -12,3 +12,15 @@ Test(explanation, a_repair_lasts_from_the_last_failure_of_its_part)
                    "--fault 'RepairNetwork Public at 33m'",
                0, "the repair takes 3 min.", "again only 32 min");
 }
+
+Test(explanation, a_start_that_fails_is_not_called_a_start)
+{
+#define RESTART(first)                                                                             \
+    "@ init design --template sql >d.json && jq -n '{design: \"d.json\", until: \"30m\", "         \
+    "actions: [" first "{at: \"6m\", do: \"Stop-ClusterNode\", node: \"N1\"}, "                    \
+    "{at: \"15m\", do: \"Start-ClusterNode\", node: \"N1\"}]}' >s.json && @ run s.json --width "   \
+    "500"
+    expect_lacks(RESTART("{at: \"5m\", do: \"BreakClusterService\", node: \"N1\"}, "), 0,
+                 "An attempt to start the Cluster service on N1 fails.", "on N1 is started");
+    expect_lacks(RESTART(""), 0, "The Cluster service on N1 is started.", "An attempt");
+}
