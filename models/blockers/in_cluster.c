@@ -250,6 +250,27 @@ static void owners_block(struct cs_walk *walk, int group, cs_nodes others)
     }
 }
 
+static bool cannot_start(const struct cs_world *w, int r, int node)
+{
+    return !is_spare(w, r, node) &&
+           cs_has_defect(w, cs_resource_slot(w, r, node), CS_DEFECT_START | CS_DEFECT_STALL);
+}
+
+/* Each of the nodes has a resource that doesn't start there. */
+static void no_start_blocks(struct cs_walk *walk, const struct needed *needed, cs_nodes nodes)
+{
+    const struct cs_world *w = walk->w;
+    for (int i = 0; i < needed->count; i++) {
+        CS_EACH_NODE(n, nodes)
+        {
+            if (cannot_start(w, needed->list[i], n)) {
+                (void)cs_block(walk, CS_B_NO_START, w->names.resource[needed->list[i]], NULL);
+                break;
+            }
+        }
+    }
+}
+
 /* The cluster has given up the resource `failed`, or with CS_NONE has no node for the role. */
 static void failover_blocks(struct cs_walk *walk, const struct needed *needed, int failed)
 {
@@ -268,17 +289,23 @@ static void failover_blocks(struct cs_walk *walk, const struct needed *needed, i
         cs_replicas_block(walk, cs_availability_group_in(w->design, group));
     }
     const cs_nodes able = cs_placement_able(w, group, except);
+    cs_nodes sound = 0; /* where a further failover would help */
     CS_EACH_NODE(n, able)
     {
+        bool is_sound = true;
         for (int i = 0; i < needed->count; i++) {
             faults_block(walk, needed->list[i], n);
+            is_sound = is_sound && !cannot_start(w, needed->list[i], n);
         }
+        sound |= is_sound ? cs_one(n) : 0;
     }
     if (cs_found_trait(walk, mark, CS_BLOCKS_EVERY_NODE)) {
         return;
     }
     if (able == 0) {
         owners_block(walk, group, others);
+    } else if (sound == 0) {
+        no_start_blocks(walk, needed, able);
     } else if (w->groups[group].failovers >= cs_failover_threshold(w, group)) {
         (void)cs_block(walk, CS_B_LIMIT, w->names.group[group], NULL);
     }

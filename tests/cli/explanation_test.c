@@ -24,3 +24,10 @@ Test(explanation, a_start_that_fails_is_not_called_a_start)
                  "An attempt to start the Cluster service on N1 fails.", "on N1 is started");
     expect_lacks(RESTART(""), 0, "The Cluster service on N1 is started.", "An attempt");
 }
+
+Test(explanation, the_failover_limit_is_no_cause_if_the_role_starts_nowhere)
+{
+    expect_lacks(RUN
+                 "--fault 'BreakService Log Disk' --fault 'Move-ClusterGroup SQL Server after 2m'",
+                 0, "Log Disk cannot be started.", "would need another failover");
+}
