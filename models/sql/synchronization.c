@@ -275,8 +275,10 @@ static enum cs_sync_state state_of(const struct cs_world *w, struct copy it)
     if (it.run->ahead != CS_NOT_AHEAD) {
         return CS_SYNC_REVERTING;
     }
-    const bool awaits_primary = w->databases[it.database].state == CS_DB_RECOVERING; /* A71 */
-    return is_in_step(w, it) && !awaits_primary ? CS_SYNC_SYNCHRONIZED : CS_SYNC_SYNCHRONIZING;
+    if (w->databases[it.database].state == CS_DB_RECOVERING) { /* A71 */
+        return CS_SYNC_NOT_SYNCHRONIZING;
+    }
+    return is_in_step(w, it) ? CS_SYNC_SYNCHRONIZED : CS_SYNC_SYNCHRONIZING;
 }
 
 /* The primary commits alone only after it has told the cluster. It can't while a member that runs

@@ -60,7 +60,9 @@ static const char *objection(const struct secondary *it)
     if (it->copy->state != CS_OWS_NOT_SYNCHRONIZING && is_held_back(it)) {
         return "it is suspended or not joined";
     }
-    if (it->copy->state == CS_OWS_SYNCHRONIZED && it->database->state == CS_OWS_DB_RECOVERING) {
+    const bool receives_log = it->copy->state == CS_OWS_SYNCHRONIZED ||
+                              it->copy->state == CS_OWS_SYNCHRONIZING;
+    if (receives_log && it->database->state == CS_OWS_DB_RECOVERING) {
         return "the primary database is still in recovery";
     }
     bool is_ahead = it->copy->state == CS_OWS_SYNCHRONIZED && !is_synchronous(it);
@@ -363,9 +365,8 @@ const struct cs_rule_code cs_rules_synchronization[] = {
       "availability-facts A7, A10, A27, A32, A71; the limit of 10 min is assumed",
       "a group has a primary",
       "a secondary database that is suspended or not joined is NOT SYNCHRONIZING. None is "
-      "SYNCHRONIZED with asynchronous commit, or while the primary database is in recovery. "
-      "Without "
-      "any fault, the others receive log within 10 min",
+      "SYNCHRONIZED with asynchronous commit. None is SYNCHRONIZED or SYNCHRONIZING while the "
+      "primary database is in recovery. Without any fault, the others receive log within 10 min",
       "it is in another state"},
      .settle = settle_states,
      .due = due_states},

@@ -107,9 +107,15 @@ const struct claim claims_replicas[] = {
      GROUP BEHIND "8 action action/a~node/N2~~~Remove-SqlAvailabilityReplica\n" FLAG(
          "8", "is_database_joined", "0"),
      FLAG("8", "is_database_joined", "0"), "", 60},
-    /* synchronized with a primary that is still in recovery */
+    /* synchronized or synchronizing with a primary that is still in recovery */
     {"AG-A7-STATES", TWO,
-     GROUP "5 state database/Db~~ONLINE~RECOVERING~x\n" COPY("5", "SYNCHRONIZED", "SYNCHRONIZING"),
-     COPY("5", "SYNCHRONIZED", "SYNCHRONIZING"), "", 60},
+     GROUP
+     "5 state database/Db~~ONLINE~RECOVERING~x\n" COPY("5", "SYNCHRONIZED", "NOT SYNCHRONIZING"),
+     COPY("5", "SYNCHRONIZED", "NOT SYNCHRONIZING"), "", 60},
+    {"AG-A7-STATES", TWO,
+     GROUP
+     "5 state database/Db~~ONLINE~RECOVERING~x\n" COPY("5", "SYNCHRONIZED", "NOT SYNCHRONIZING"),
+     COPY("5", "SYNCHRONIZED", "NOT SYNCHRONIZING"), COPY("5", "SYNCHRONIZED", "SYNCHRONIZING"),
+     60},
 };
 const size_t claims_replicas_count = CS_LEN(claims_replicas);

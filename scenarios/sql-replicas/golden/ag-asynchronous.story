@@ -178,20 +178,26 @@
 00:31:41.468681 event node/N1 [group/SQL Server]: Operational info -> - (the role is online) = 1201
 00:31:41.468681 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
 00:31:41.468681 wait database/Surveillance: (analysis) = 1902555889
+00:31:41.468681 state replica-database/Surveillance on N2: SYNCHRONIZING -> NOT SYNCHRONIZING (synchronization)
 00:31:41.468681 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
 00:31:41.468681 wait database/Surveillance_IDP: (analysis) = 1903782069
+00:31:41.468681 state replica-database/Surveillance_IDP on N2: SYNCHRONIZING -> NOT SYNCHRONIZING (synchronization)
 00:31:41.468681 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
 00:31:41.468681 wait database/SurveillanceLogServerV2: (analysis) = 1902752440
+00:31:41.468681 state replica-database/SurveillanceLogServerV2 on N2: SYNCHRONIZING -> NOT SYNCHRONIZING (synchronization)
 00:31:42.555889 wait database/Surveillance: 1057 -> - (redo) = 1902577029
 00:31:42.577029 state database/Surveillance: RECOVERING -> ONLINE (redone)
 00:31:42.577029 wait database/Surveillance: (undo) = 1908653640
+00:31:42.577029 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZING (synchronization)
 00:31:42.752440 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 1902976540
 00:31:42.976540 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
 00:31:42.976540 wait database/SurveillanceLogServerV2: (undo) = 1910184061
+00:31:42.976540 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZING (synchronization)
 00:31:43.514887 state component/Identity Provider on N1: Starting -> Waiting (started)
 00:31:43.782069 wait database/Surveillance_IDP: 18875 -> - (redo) = 1904159569
 00:31:44.159569 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
 00:31:44.159569 wait database/Surveillance_IDP: (undo) = 1911667772
+00:31:44.159569 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZING (synchronization)
 00:32:01.309615 state component/Management Server on N2: Waiting -> Running (reconnected)
 00:32:01.309615 work client/Log in [node/N2]: not working -> not working (the Identity Provider does not work)
 00:32:01.309615 work client/Configuration [node/N2]: not working -> not working (the Identity Provider does not work)

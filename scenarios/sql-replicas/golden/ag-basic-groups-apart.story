@@ -29,9 +29,9 @@
 00:10:03.588075 event node/N2 [group/IDP]: Operational info -> - (the role is online) = 1201
 00:10:03.588075 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
 00:10:03.588075 wait database/Surveillance_IDP: (analysis) = 605901463
-00:10:03.588075 state replica-database/Surveillance_IDP on N1: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+00:10:03.588075 state replica-database/Surveillance_IDP on N1: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 00:10:05.901463 state database/Surveillance_IDP: RECOVERING -> ONLINE (analysed)
-00:10:05.901463 state replica-database/Surveillance_IDP on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:05.901463 state replica-database/Surveillance_IDP on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:30:00.000000 action action/follow [group/SQL Server]: (Switch-SqlAvailabilityGroup)
 00:30:00.000000 state resource/AG1: Online -> OfflinePending (take-offline)
 00:30:00.000000 work resource/AG1 [node/N1]: working -> not working (stopped)
@@ -93,9 +93,9 @@
 00:30:05.562976 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
 00:30:05.562976 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
 00:30:05.562976 wait database/Surveillance: (analysis) = 1806650184
-00:30:05.562976 state replica-database/Surveillance on N1: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+00:30:05.562976 state replica-database/Surveillance on N1: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 00:30:06.650184 state database/Surveillance: RECOVERING -> ONLINE (analysed)
-00:30:06.650184 state replica-database/Surveillance on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:30:06.650184 state replica-database/Surveillance on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:30:28.238691 state component/Identity Provider on N1: Waiting -> Running (reconnected)
 00:30:30.183178 state component/Identity Provider on N2: Waiting -> Running (reconnected)
 00:30:34.524680 state component/Log Server on N1: Waiting -> Running (reconnected)

@@ -51,20 +51,20 @@
 00:10:11.549495 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:10:11.549495 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
 00:10:11.549495 wait database/Surveillance: (analysis) = 612636703
-00:10:11.549495 state replica-database/Surveillance on N2: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+00:10:11.549495 state replica-database/Surveillance on N2: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 00:10:11.549495 state database/Surveillance_IDP: OFFLINE -> RECOVERY_PENDING (instance-started)
 00:10:11.549495 state replica-database/Surveillance_IDP on N2: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 00:10:11.549495 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
 00:10:11.549495 wait database/SurveillanceLogServerV2: (analysis) = 612833254
-00:10:11.549495 state replica-database/SurveillanceLogServerV2 on N2: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+00:10:11.549495 state replica-database/SurveillanceLogServerV2 on N2: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 00:10:12.636703 wait database/Surveillance: 6057 -> - (redo) = 612757843
 00:10:12.757843 state database/Surveillance: RECOVERING -> ONLINE (redone)
 00:10:12.757843 wait database/Surveillance: (undo) = 618834454
-00:10:12.757843 state replica-database/Surveillance on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:12.757843 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:10:12.833254 wait database/SurveillanceLogServerV2: 16205 -> - (redo) = 613157354
 00:10:13.157354 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
 00:10:13.157354 wait database/SurveillanceLogServerV2: (undo) = 620364875
-00:10:13.157354 state replica-database/SurveillanceLogServerV2 on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:13.157354 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:10:21.549495 detect resource/AG1 [node/N1]: (DB_FAILOVER) = 621549495
 00:10:21.549495 state resource/AG1: Online -> Failed (failure)
 00:10:21.549495 event node/N1 [resource/AG1]: System error -> - (a resource of a role failed) = 1069
@@ -118,20 +118,20 @@
 00:10:27.620043 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
 00:10:27.620043 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
 00:10:27.620043 wait database/Surveillance: (analysis) = 629199892
-00:10:27.620043 state replica-database/Surveillance on N1: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+00:10:27.620043 state replica-database/Surveillance on N1: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 00:10:27.620043 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
 00:10:27.620043 wait database/Surveillance_IDP: (analysis) = 629933431
 00:10:27.620043 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
 00:10:27.620043 wait database/SurveillanceLogServerV2: (analysis) = 628409059
-00:10:27.620043 state replica-database/SurveillanceLogServerV2 on N1: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+00:10:27.620043 state replica-database/SurveillanceLogServerV2 on N1: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 00:10:28.409059 wait database/SurveillanceLogServerV2: 4196 -> - (redo) = 628492979
 00:10:28.492979 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
 00:10:28.492979 wait database/SurveillanceLogServerV2: (undo) = 633599146
-00:10:28.492979 state replica-database/SurveillanceLogServerV2 on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:28.492979 state replica-database/SurveillanceLogServerV2 on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:10:29.199892 wait database/Surveillance: 4395 -> - (redo) = 629287792
 00:10:29.287792 state database/Surveillance: RECOVERING -> ONLINE (redone)
 00:10:29.287792 wait database/Surveillance: (undo) = 634611504
-00:10:29.287792 state replica-database/Surveillance on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:29.287792 state replica-database/Surveillance on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:10:29.933431 wait database/Surveillance_IDP: 18875 -> - (redo) = 630310931
 00:10:30.310931 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
 00:10:30.310931 wait database/Surveillance_IDP: (undo) = 637819134

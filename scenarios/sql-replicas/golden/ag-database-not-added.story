@@ -67,14 +67,14 @@
 00:10:05.562976 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
 00:10:05.562976 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
 00:10:05.562976 wait database/Surveillance: (analysis) = 606650184
-00:10:05.562976 state replica-database/Surveillance on N1: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+00:10:05.562976 state replica-database/Surveillance on N1: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 00:10:05.562976 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
 00:10:05.562976 wait database/SurveillanceLogServerV2: (analysis) = 606846735
-00:10:05.562976 state replica-database/SurveillanceLogServerV2 on N1: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+00:10:05.562976 state replica-database/SurveillanceLogServerV2 on N1: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 00:10:06.650184 state database/Surveillance: RECOVERING -> ONLINE (analysed)
-00:10:06.650184 state replica-database/Surveillance on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:06.650184 state replica-database/Surveillance on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:10:06.846735 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (analysed)
-00:10:06.846735 state replica-database/SurveillanceLogServerV2 on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:06.846735 state replica-database/SurveillanceLogServerV2 on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:10:34.721231 state component/Log Server on N1: Waiting -> Running (reconnected)
 00:10:34.721231 work client/Logging [node/N1]: not working -> working (all is there)
 00:10:40.598204 state component/Management Server on N1: Waiting -> Running (reconnected)

@@ -559,10 +559,10 @@
 06:05:08.464189 event node/N1 [group/SQL Server]: Operational info -> - (the role is online) = 1201
 06:05:08.464189 state database/AppData: OFFLINE -> RECOVERING (instance-started)
 06:05:08.464189 wait database/AppData: (analysis) = 21909200270
-06:05:08.464189 state replica-database/AppData on N2: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
-06:05:08.464189 state replica-database/AppData on N3: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+06:05:08.464189 state replica-database/AppData on N2: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
+06:05:08.464189 state replica-database/AppData on N3: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 06:05:09.200270 state database/AppData: RECOVERING -> ONLINE (analysed)
-06:05:09.200270 state replica-database/AppData on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-06:05:09.200270 state replica-database/AppData on N3: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+06:05:09.200270 state replica-database/AppData on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+06:05:09.200270 state replica-database/AppData on N3: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 06:10:00.000000 action action/a15 [node/N3]: - -> ASYNCHRONOUS_COMMIT (Set-SqlAvailabilityReplica)
 06:10:00.000000 state replica-database/AppData on N3: SYNCHRONIZED -> SYNCHRONIZING (synchronization)

@@ -61,9 +61,9 @@
 00:20:07.215887 event node/N2 [group/SQL]: Operational info -> - (the role is online) = 1201
 00:20:07.215887 state database/DB1: OFFLINE -> RECOVERING (instance-started)
 00:20:07.215887 wait database/DB1: (analysis) = 1210013855
-00:20:07.215887 state replica-database/DB1 on N1: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+00:20:07.215887 state replica-database/DB1 on N1: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 00:20:10.013855 state database/DB1: RECOVERING -> ONLINE (analysed)
-00:20:10.013855 state replica-database/DB1 on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:20:10.013855 state replica-database/DB1 on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:30:00.000000 action action/a4 [interface/N1 - A]: (PullCable)
 00:30:00.000000 fault interface/N1 - A: (PullCable)
 00:30:00.000000 state interface/N1 - A: Up -> Failed (interface)

@@ -51,9 +51,9 @@
 00:10:06.536525 event node/N2 [group/SQL]: Operational info -> - (the role is online) = 1201
 00:10:06.536525 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
 00:10:06.536525 wait database/Surveillance: (analysis) = 607623733
-00:10:06.536525 state replica-database/Surveillance on N1: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+00:10:06.536525 state replica-database/Surveillance on N1: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 00:10:07.623733 state database/Surveillance: RECOVERING -> ONLINE (analysed)
-00:10:07.623733 state replica-database/Surveillance on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:07.623733 state replica-database/Surveillance on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:40:00.000000 action action/back [group/SQL]: (Switch-SqlAvailabilityGroup)
 00:40:00.000000 state resource/AG1: Online -> OfflinePending (take-offline)
 00:40:00.000000 work resource/AG1 [node/N2]: working -> not working (stopped)
@@ -101,9 +101,9 @@
 00:40:06.439839 event node/N1 [group/SQL]: Operational info -> - (the role is online) = 1201
 00:40:06.439839 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
 00:40:06.439839 wait database/Surveillance: (analysis) = 2408515088
-00:40:06.439839 state replica-database/Surveillance on N2: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+00:40:06.439839 state replica-database/Surveillance on N2: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 00:40:08.515088 state database/Surveillance: RECOVERING -> ONLINE (analysed)
-00:40:08.515088 state replica-database/Surveillance on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:40:08.515088 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:40:30.515088 state component/Management Server on VMS1: Waiting -> Running (reconnected)
 00:40:30.515088 work client/Log in [computer/VMS1]: not working -> working (all is there)
 00:40:37.999703 state component/Smart Client on OPS1: Waiting -> Running (reconnected)

@@ -132,19 +132,19 @@
 01:10:05.562976 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
 01:10:05.562976 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
 01:10:05.562976 wait database/Surveillance: (analysis) = 4206650184
-01:10:05.562976 state replica-database/Surveillance on N1: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+01:10:05.562976 state replica-database/Surveillance on N1: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 01:10:05.562976 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
 01:10:05.562976 wait database/Surveillance_IDP: (analysis) = 4207876364
-01:10:05.562976 state replica-database/Surveillance_IDP on N1: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+01:10:05.562976 state replica-database/Surveillance_IDP on N1: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 01:10:05.562976 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
 01:10:05.562976 wait database/SurveillanceLogServerV2: (analysis) = 4206846735
-01:10:05.562976 state replica-database/SurveillanceLogServerV2 on N1: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+01:10:05.562976 state replica-database/SurveillanceLogServerV2 on N1: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 01:10:06.650184 state database/Surveillance: RECOVERING -> ONLINE (analysed)
-01:10:06.650184 state replica-database/Surveillance on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+01:10:06.650184 state replica-database/Surveillance on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 01:10:06.846735 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (analysed)
-01:10:06.846735 state replica-database/SurveillanceLogServerV2 on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+01:10:06.846735 state replica-database/SurveillanceLogServerV2 on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 01:10:07.876364 state database/Surveillance_IDP: RECOVERING -> ONLINE (analysed)
-01:10:07.876364 state replica-database/Surveillance_IDP on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+01:10:07.876364 state replica-database/Surveillance_IDP on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 01:10:31.601574 state component/Identity Provider on N1: Waiting -> Running (reconnected)
 01:10:33.546061 state component/Identity Provider on N2: Waiting -> Running (reconnected)
 01:10:34.721231 state component/Log Server on N1: Waiting -> Running (reconnected)
@@ -400,19 +400,19 @@
 02:20:07.932113 event node/N1 [group/SQL Server]: Operational info -> - (the role is online) = 1201
 02:20:07.932113 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
 02:20:07.932113 wait database/Surveillance: (analysis) = 8410007362
-02:20:07.932113 state replica-database/Surveillance on N2: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+02:20:07.932113 state replica-database/Surveillance on N2: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 02:20:07.932113 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
 02:20:07.932113 wait database/Surveillance_IDP: (analysis) = 8410344791
-02:20:07.932113 state replica-database/Surveillance_IDP on N2: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+02:20:07.932113 state replica-database/Surveillance_IDP on N2: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 02:20:07.932113 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
 02:20:07.932113 wait database/SurveillanceLogServerV2: (analysis) = 8410273920
-02:20:07.932113 state replica-database/SurveillanceLogServerV2 on N2: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+02:20:07.932113 state replica-database/SurveillanceLogServerV2 on N2: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 02:20:10.007362 state database/Surveillance: RECOVERING -> ONLINE (analysed)
-02:20:10.007362 state replica-database/Surveillance on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+02:20:10.007362 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 02:20:10.273920 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (analysed)
-02:20:10.273920 state replica-database/SurveillanceLogServerV2 on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+02:20:10.273920 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 02:20:10.344791 state database/Surveillance_IDP: RECOVERING -> ONLINE (analysed)
-02:20:10.344791 state replica-database/Surveillance_IDP on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+02:20:10.344791 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 02:20:28.672478 state component/Identity Provider on N1: Waiting -> Running (reconnected)
 02:20:28.739948 state component/Management Server on N2: Waiting -> Running (reconnected)
 02:20:28.739948 work client/Log in [node/N2]: not working -> not working (the Identity Provider does not work)

@@ -286,19 +286,19 @@
 01:30:08.669801 event node/N1 [group/SQL Server]: Operational info -> - (the role is online) = 1201
 01:30:08.669801 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
 01:30:08.669801 wait database/Surveillance: (analysis) = 5410249650
-01:30:08.669801 state replica-database/Surveillance on N2: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+01:30:08.669801 state replica-database/Surveillance on N2: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 01:30:08.669801 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
 01:30:08.669801 wait database/Surveillance_IDP: (analysis) = 5410375263
-01:30:08.669801 state replica-database/Surveillance_IDP on N2: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+01:30:08.669801 state replica-database/Surveillance_IDP on N2: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 01:30:08.669801 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
 01:30:08.669801 wait database/SurveillanceLogServerV2: (analysis) = 5409458817
-01:30:08.669801 state replica-database/SurveillanceLogServerV2 on N2: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+01:30:08.669801 state replica-database/SurveillanceLogServerV2 on N2: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 01:30:09.458817 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (analysed)
-01:30:09.458817 state replica-database/SurveillanceLogServerV2 on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+01:30:09.458817 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 01:30:10.249650 state database/Surveillance: RECOVERING -> ONLINE (analysed)
-01:30:10.249650 state replica-database/Surveillance on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+01:30:10.249650 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 01:30:10.375263 state database/Surveillance_IDP: RECOVERING -> ONLINE (analysed)
-01:30:10.375263 state replica-database/Surveillance_IDP on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+01:30:10.375263 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 01:30:28.982236 state component/Management Server on N2: Waiting -> Running (reconnected)
 01:30:28.982236 work client/Log in [node/N2]: not working -> not working (the Identity Provider does not work)
 01:30:28.982236 work client/Configuration [node/N2]: not working -> not working (the Identity Provider does not work)

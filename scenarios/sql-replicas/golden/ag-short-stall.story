@@ -54,25 +54,25 @@
 00:10:25.127546 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:10:25.127546 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
 00:10:25.127546 wait database/Surveillance: (analysis) = 626214754
-00:10:25.127546 state replica-database/Surveillance on N2: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+00:10:25.127546 state replica-database/Surveillance on N2: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 00:10:25.127546 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
 00:10:25.127546 wait database/Surveillance_IDP: (analysis) = 627440934
-00:10:25.127546 state replica-database/Surveillance_IDP on N2: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+00:10:25.127546 state replica-database/Surveillance_IDP on N2: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 00:10:25.127546 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
 00:10:25.127546 wait database/SurveillanceLogServerV2: (analysis) = 626411305
-00:10:25.127546 state replica-database/SurveillanceLogServerV2 on N2: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+00:10:25.127546 state replica-database/SurveillanceLogServerV2 on N2: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 00:10:26.214754 wait database/Surveillance: 1057 -> - (redo) = 626235894
 00:10:26.235894 state database/Surveillance: RECOVERING -> ONLINE (redone)
 00:10:26.235894 wait database/Surveillance: (undo) = 632312505
-00:10:26.235894 state replica-database/Surveillance on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:26.235894 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:10:26.411305 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 626635405
 00:10:26.635405 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
 00:10:26.635405 wait database/SurveillanceLogServerV2: (undo) = 633842926
-00:10:26.635405 state replica-database/SurveillanceLogServerV2 on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:26.635405 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:10:27.440934 wait database/Surveillance_IDP: 18875 -> - (redo) = 627818434
 00:10:27.818434 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
 00:10:27.818434 wait database/Surveillance_IDP: (undo) = 635326637
-00:10:27.818434 state replica-database/Surveillance_IDP on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:27.818434 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:10:51.543644 state component/Identity Provider on N1: Waiting -> Running (reconnected)
 00:10:53.488131 state component/Identity Provider on N2: Waiting -> Running (reconnected)
 00:10:54.509901 state component/Log Server on N1: Waiting -> Running (reconnected)

@@ -51,9 +51,9 @@
 00:10:06.536525 event node/N2 [group/SQL]: Operational info -> - (the role is online) = 1201
 00:10:06.536525 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
 00:10:06.536525 wait database/Surveillance: (analysis) = 607623733
-00:10:06.536525 state replica-database/Surveillance on N1: SYNCHRONIZED -> SYNCHRONIZING (synchronization)
+00:10:06.536525 state replica-database/Surveillance on N1: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 00:10:07.623733 state database/Surveillance: RECOVERING -> ONLINE (analysed)
-00:10:07.623733 state replica-database/Surveillance on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:07.623733 state replica-database/Surveillance on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:10:29.623733 state component/Management Server on VMS1: Waiting -> Running (reconnected)
 00:10:29.623733 work client/Log in [computer/VMS1]: not working -> working (all is there)
 00:10:37.108348 state component/Smart Client on OPS1: Waiting -> Running (reconnected)
