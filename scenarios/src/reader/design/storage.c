@@ -157,12 +157,13 @@ static void read_controllers(struct cs_design_reader *d, const cJSON *storage, u
                                                                   : CS_MULTIPATH_ANY;
 }
 
-static void lose_paths_at_once(struct cs_design *design)
+/* A given time stays only with a mirror, for which it is the disk timeout (F31). */
+static void lose_paths_at_once(struct cs_design *design, bool has_mirror)
 {
     static const int waits[] = {CS_P_LINK_DOWN_TIME, CS_P_MAX_REQUEST_HOLD_TIME};
     for (size_t i = 0; i < CS_LEN(waits); i++) {
         struct cs_setting *setting = &design->props[waits[i]];
-        if (setting->provenance != CS_PROV_GIVEN) {
+        if (!has_mirror || setting->provenance != CS_PROV_GIVEN) {
             *setting = (struct cs_setting){0, CS_PROV_DERIVED, "only the iSCSI initiator waits"};
         }
     }
@@ -187,8 +188,10 @@ void cs_design_read_storage(struct cs_design_reader *d, const cJSON *root)
         }
         bool waits = check_attachment(d, storage);
         read_controllers(d, storage, (uint32_t)networks);
-        if (!waits && (design->n_controllers > 0 || design->multipath != CS_MULTIPATH_ANY)) {
-            lose_paths_at_once(design);
+        const bool has_mirror = cs_json_member(storage, "Mirror") != NULL;
+        if (!waits && (design->n_controllers > 0 || design->multipath != CS_MULTIPATH_ANY ||
+                       (networks != 0 && !has_mirror))) {
+            lose_paths_at_once(design, has_mirror);
         }
         list = cs_json_member(storage, "Disks");
     }

@@ -178,7 +178,11 @@ static bool holds(const struct cs_design *design, enum condition condition, int 
     const bool has_witness = design->witness != CS_NONE;
     const bool has_disk = has_witness && design->resources[design->witness].disk != CS_NONE;
     const bool has_mpio = design->n_disks > 0 && design->multipath == CS_MULTIPATH_MPIO;
-    const bool waits = design->storage_networks != 0 || design->infrastructure.mirror.present;
+    const bool has_mirror = design->infrastructure.mirror.present;
+    const bool has_initiator = design->storage_networks != 0 &&
+                               (has_mirror ||
+                                design->props[CS_P_LINK_DOWN_TIME].provenance != CS_PROV_DERIVED);
+    const bool waits = has_initiator || has_mirror;
     const bool of_design[CONDITIONS] = {
         [IF_ALWAYS] = true,
         [IF_CLUSTER] = !cs_has_placeholder(design),
@@ -191,7 +195,7 @@ static bool holds(const struct cs_design *design, enum condition condition, int 
         [IF_OTHER_WITNESS] = has_witness && !has_disk,
         [IF_ONE_PATH] = design->n_disks > 0 && waits && !has_mpio,
         [IF_MPIO] = has_mpio,
-        [IF_MPIO_NETWORK] = has_mpio && design->storage_networks != 0,
+        [IF_MPIO_NETWORK] = has_mpio && has_initiator,
         [IF_GROUPS] = design->sql.n_groups > 0,
         [IF_SQL_IN_ROLE] = cs_sql_resource(design) != CS_NONE,
         [IF_SQL_ON_PAIR] = cs_pair_has_sql(design),
