@@ -320,10 +320,6 @@ static const struct mistake in_designs[] = {
      NULL, NULL,
      "d.json:4:123: $.Networks[0].Interfaces[1].Address: Nodes N1 and N2 have the same "
      "address on network Net: 10.0.0.213. Assign a unique address to each.\n"},
-    {"two interfaces of one node", "\"Role\": 3,",
-     "\"Role\": 3, \"Interfaces\": [{\"Node\": \"N1\"}, {\"Node\": \"N1\"}],", NULL, NULL,
-     "d.json:4:81: $.Networks[0].Interfaces[1].Node: Node N1 has two interfaces on network "
-     "Net. Remove the additional interface. The cluster uses only one per subnet.\n"},
     {"an IP address on an internal network", "\"Network\": \"Net\", \"Address\": \"10.0.0.9\"",
      "\"Network\": \"Beat\"", NULL, NULL,
      "d.json:9:58: $.Groups[0].Resources[0].Network: Clients cannot reach IP: network "

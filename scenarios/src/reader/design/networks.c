@@ -137,6 +137,21 @@ static void read_subnet(struct cs_reader *reader, const cJSON *item, struct cs_n
     }
 }
 
+/* The cluster uses one adapter of a node in each subnet (X205): here, the first. */
+static void ignore_interface(struct cs_design_reader *d, const cJSON *item,
+                             const struct cs_network *network, int node)
+{
+    const char *finding = cs_arena_printf(
+        d->reader->arena, "Node %s has two interfaces on network %s", d->nodes.names[node],
+        network->name != NULL ? network->name : "?");
+    if (d->reader->review != NULL) {
+        cs_objection(d->reader, CS_K_NET_TWO_INTERFACES, item, "%s", finding);
+    } else {
+        cs_warn(d->reader, item, "%s. The cluster uses only one, so only the first is simulated.",
+                finding);
+    }
+}
+
 static void read_interface(struct cs_design_reader *d, const cJSON *item,
                            struct cs_network *network)
 {
@@ -162,9 +177,7 @@ static void read_interface(struct cs_design_reader *d, const cJSON *item,
         return;
     }
     if ((network->nodes >> node & 1) != 0) {
-        cs_objection(reader, CS_K_NET_TWO_INTERFACES, name,
-                     "Node %s has two interfaces on network %s", d->nodes.names[node],
-                     network->name != NULL ? network->name : "?");
+        ignore_interface(d, name, network, node);
         return;
     }
     network->nodes |= (cs_nodes)1 << node;
@@ -216,6 +229,38 @@ static void read_network(struct cs_design_reader *d, const cJSON *item, struct c
     }
 }
 
+/* Whether each node of `it` has its adapter of `other` in the same subnet. */
+static bool repeats_subnet(const struct cs_network *it, const struct cs_network *other)
+{
+    return it->address != NULL && it->mask != NULL && other->address != NULL &&
+           other->mask != NULL && it->nodes != 0 && (it->nodes & ~other->nodes) == 0 &&
+           cs_address_number(it->address) == cs_address_number(other->address) &&
+           cs_address_number(it->mask) == cs_address_number(other->mask);
+}
+
+/* A heartbeat network in the subnet of a public or an earlier one gives no second route (X205). */
+static void ignore_repeated_subnet(struct cs_design_reader *d, int place)
+{
+    enum { CLUSTER_ONLY = 1, CLUSTER_AND_CLIENT = 3 };
+    struct cs_network *it = &d->design->networks[place];
+    for (int i = 0; i < d->design->n_networks && it->props[CS_P_ROLE].value == CLUSTER_ONLY; i++) {
+        const struct cs_network *other = &d->design->networks[i];
+        const int64_t role = other->props[CS_P_ROLE].value;
+        if ((role != CLUSTER_AND_CLIENT && (role != CLUSTER_ONLY || i >= place)) ||
+            it->name == NULL || other->name == NULL || !repeats_subnet(it, other)) {
+            continue;
+        }
+        it->props[CS_P_ROLE] = (struct cs_setting){0, CS_PROV_DERIVED,
+                                                   "the cluster uses one adapter per subnet"};
+        if (d->reader->review == NULL) { /* a review has CHK-NET-OVERLAP */
+            cs_warn(d->reader, cs_json_member(d->network_items[place], "Address"),
+                    "Network %s is in the subnet of %s. The cluster uses one adapter per subnet, "
+                    "so %s carries no heartbeats. Choose another subnet.",
+                    it->name, other->name, it->name);
+        }
+    }
+}
+
 void cs_design_read_networks(struct cs_design_reader *d, const cJSON *root)
 {
     struct cs_design *design = d->design;
@@ -240,5 +285,8 @@ void cs_design_read_networks(struct cs_design_reader *d, const cJSON *root)
             network->props[CS_P_ROLE] = (struct cs_setting){0, CS_PROV_DERIVED,
                                                             "no node is on the camera network"};
         }
+    }
+    for (int i = 0; i < design->n_networks; i++) {
+        ignore_repeated_subnet(d, i);
     }
 }
