@@ -58,10 +58,6 @@ const int *cs_measures_members(const struct cs_measures *measures, const int *pl
 /* The design's target for a service as the trace names it; NULL: it has none. */
 const struct cs_service_target *cs_target_of(const struct cs_design *design, const char *subject);
 
-/* Whether the subject is recording, and the design doesn't say which network its cameras use. A
- * network failure that it survives then tests no limit. */
-bool cs_lacks_camera_network(const struct cs_design *design, const char *subject);
-
 /* Adds the targets of the design, and which type of failure each cause is. */
 void cs_targets_measure(struct cs_arena *arena, const struct cs_design *design,
                         struct cs_measures *measures);

@@ -4,6 +4,7 @@
 #include "campaign/measure.h"
 #include "campaign/uncertainty.h"
 #include "models/actions/hazards.h"
+#include "models/actions/restores.h"
 #include "sim/base/real.h"
 
 struct opinion {
@@ -198,16 +199,35 @@ static double out_of_step(const struct opinion *o)
     return time;
 }
 
+/* What it costs that the failure strikes a sound installation, and that it is mended. */
+static double cost_of_changes(const struct opinion *o, const struct cs_state_parts *parts, int i)
+{
+    const int with = i < o->states->n_lasting ? o->states->with[i] : CS_NONE;
+    const double repair = with == CS_NONE ? 0.0 : parts->mended[with * CS_STATE_DEPTH];
+    return (parts->struck[i] < 0.0 ? -parts->struck[i] : parts->struck[i]) +
+           (repair < 0.0 ? -repair : repair);
+}
+
+/* The chain lets a failure last until all has settled. A stall of the design's own may end before a
+ * timeout does, and then it has none of those costs. */
+static double unknown_of_stalls(const struct opinion *o, const struct cs_state_parts *parts)
+{
+    double time = 0.0;
+    for (int i = 0; i < o->states->n_lasting; i++) {
+        const struct cs_hazard *hazard = hazard_of(o, i);
+        const bool is_stall = hazard->kind == CS_NONE && cs_hazard_is_stall(hazard);
+        time += is_stall ? cost_of_changes(o, parts, i) : 0.0;
+    }
+    return time;
+}
+
 /* The short times of a failure that was tried in a sample of the draws are known only roughly. */
 static double sampled(const struct opinion *o, const struct cs_state_parts *parts)
 {
     double time = 0.0;
     for (int i = 0; i < o->states->n; i++) {
         if (struck(o, 0, i)->is_sample) { /* then each state has one failure */
-            int with = i < o->states->n_lasting ? o->states->with[i] : CS_NONE;
-            double repair = with == CS_NONE ? 0.0 : parts->mended[with * CS_STATE_DEPTH];
-            time += (parts->struck[i] < 0.0 ? -parts->struck[i] : parts->struck[i]) +
-                    (repair < 0.0 ? -repair : repair);
+            time += cost_of_changes(o, parts, i);
         }
     }
     return time;
@@ -234,7 +254,8 @@ static void add_exact(struct opinion *o, const struct cs_state_parts *parts,
     for (int s = 0; s < (int)(sizing->n_services + sizing->n_pools); s++) {
         struct cs_sizing_service *service = &sizing->services[s];
         struct expected year = expect(o, s, parts);
-        service->exact_room_us = unknown(o, s) + unknown_of_ages(o, s);
+        service->exact_room_us = unknown(o, s) + unknown_of_ages(o, s) +
+                                 unknown_of_stalls(o, parts);
         service->has_exact = service->exact_room_us * MOST <= year.downtime;
         service->exact_downtime_us = service->has_exact ? year.downtime : 0.0;
         service->exact_room_us += out_of_step(o) + sampled(o, parts) + drawn(o, s);

@@ -16,11 +16,6 @@ const struct cs_service_target *cs_target_of(const struct cs_design *design, con
     return NULL;
 }
 
-bool cs_lacks_camera_network(const struct cs_design *design, const char *subject)
-{
-    return !design->xprotect.has_camera_network && cs_client_of(subject) == CS_CLIENT_RECORDING;
-}
-
 void cs_targets_measure(struct cs_arena *arena, const struct cs_design *design,
                         struct cs_measures *measures)
 {

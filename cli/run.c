@@ -11,6 +11,7 @@
 #include "cli/target_status.h"
 #include "cli/warnings.h"
 #include "cli/workers.h"
+#include "oracle/repetitions.h"
 #include "reports/document/spread.h"
 #include "study/advice/advice.h"
 #include "study/control_room.h"
@@ -62,7 +63,8 @@ static bool advise(const struct cs_first_run *run, const struct cs_judgement *ju
 
 /* ---- The command ---- */
 
-static int keep_trace(const struct cs_args *args, const struct cs_trace *trace)
+static int keep_trace(const struct cs_args *args, struct cs_arena *arena,
+                      const struct cs_trace *trace, const struct cs_judgement *judgement)
 {
     const char *file = cs_args_value(args, "trace");
     if (file == NULL) {
@@ -70,7 +72,7 @@ static int keep_trace(const struct cs_args *args, const struct cs_trace *trace)
     }
     struct cs_text bytes = {0};
     int status = CS_EXIT_HELD;
-    cs_trace_text(trace, &bytes);
+    cs_trace_text(cs_oracle_note_repetitions(arena, trace, judgement), &bytes);
     if (strcmp(file, "-") == 0) {
         status = cs_put(&bytes, CS_EXIT_HELD);
     } else {
@@ -91,10 +93,7 @@ static int run_one(const struct cs_args *args, struct cs_arena *arena, const cha
     }
     const struct cs_trace *trace = run.trace;
     options.replay = run.replay;
-    status = keep_trace(args, trace);
-    if (status == CS_EXIT_HELD && factor_ppm > 0) {
-        status = cs_pace_print(args, trace, factor_ppm);
-    }
+    status = factor_ppm > 0 ? cs_pace_print(args, trace, factor_ppm) : CS_EXIT_HELD;
     if (status != CS_EXIT_HELD) {
         return status;
     }
@@ -103,6 +102,10 @@ static int run_one(const struct cs_args *args, struct cs_arena *arena, const cha
     const char *file = cs_args_value(args, "trace");
     const struct cs_spread *spread = NULL;
     bool whole = repeat(args, &run, judgement, &spread);
+    status = keep_trace(args, arena, trace, judgement);
+    if (status != CS_EXIT_HELD) {
+        return status;
+    }
     if (whole && run.runs != 1 && (prints_range(args) || cs_args_has(args, "report")) &&
         strcmp(path, "-") != 0) {
         whole = advise(&run, judgement, &options.advice);

@@ -425,6 +425,9 @@ static int plan(struct session *session, const struct cs_choice *choice)
     session->suite.others = found->of[CS_MET_OTHER];
     session->suite.links = found->of[CS_MET_LINK];
     session->suite.shard = cs_args_value(session->args, "shard");
+    session->name_width = cs_args_has(session->args, "require-targets")
+                              ? cs_paper_columns(CS_REQUIRED_CASE)
+                              : 0;
     for (size_t i = 0; i < found->count; i++) {
         unsigned columns = cs_paper_columns(found->cases[i].name);
         session->name_width = columns > session->name_width ? columns : session->name_width;

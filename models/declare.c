@@ -523,7 +523,7 @@ static void physical_states(struct cs_world *w)
                                 .subject = w->names.resource[r],
                                 .object = run->place == CS_NONE ? NULL : w->names.node[run->place],
                                 .from = "Unknown",
-                                .to = run->works ? "working" : "not working",
+                                .to = run->serves ? "working" : "not working",
                                 .what = "initially"});
     }
 }

@@ -4,6 +4,7 @@
 #include "models/design/protection.h"
 #include "models/xprotect/clients.h"
 #include "models/xprotect/identity.h"
+#include "models/xprotect/recorders.h"
 
 #include <stdio.h>
 
@@ -210,6 +211,12 @@ static void link_component(struct cs_world *w, int i)
         cs_link(w, w->names.copy[c], "on",
                 copy->node != CS_NONE ? w->names.node[copy->node]
                                       : w->names.computer[copy->computer]);
+        const bool records = copy->type == CS_C_RECORDING_SERVER ||
+                             copy->type == CS_C_FAILOVER_RECORDING_SERVER;
+        const int network = cs_camera_network(w->design, copy->machine);
+        if (records && !w->design->xprotect.has_camera_network && network != CS_NONE) {
+            cs_link(w, w->names.copy[c], "cameras-on", w->names.network[network]);
+        }
     }
 }
 

@@ -343,7 +343,7 @@ static void settle_one(struct cs_expects *expects, struct cs_expect *it, cs_time
         break;
     case OUTAGE_AT_MOST:
     case OUTAGE_AT_LEAST:
-        account_outage(it, cs_expect_works(expects, it->who), now);
+        account_outage(it, cs_expect_serves(expects, it->who), now);
         break;
     case TARGET_OUTAGE:
     case TARGET_LOSS:
@@ -607,7 +607,7 @@ static void finish_target(struct cs_expects *expects, struct cs_expect *it)
 static void finish_outage(struct cs_expects *expects, struct cs_expect *it)
 {
     cs_time now = expects->world->now;
-    account_outage(it, cs_expect_works(expects, it->who), now);
+    account_outage(it, cs_expect_serves(expects, it->who), now);
     bool is_limit = it->form == OUTAGE_AT_MOST;
     bool reached = is_limit ? it->count > it->record->value : it->count >= it->record->value;
     if (it->out_since < 0 || reached) {

@@ -7,24 +7,28 @@ bool cs_expect_is_limit_of(enum cs_expect_form form, const struct cs_record *rec
                            const struct cs_record *missed)
 {
     const size_t length = strlen(missed->subject);
-    return (form == TARGET_OUTAGE || form == TARGET_LOSS) &&
+    return cs_expect_form_named(record->what) == form &&
+           (missed->to == nullptr ||
+            cs_same_text(missed->to, "DataLoss") == (form == TARGET_LOSS)) &&
            strncmp(record->subject, missed->subject, length) == 0 &&
            (record->subject[length] == '\0' || record->subject[length] == ',');
 }
 
-/* One of the target's limits must be missed, and none of them then fails the run. */
+/* One of the limits must be missed, and none of its form then fails the run. */
 static void judge_missed(struct cs_arena *arena, struct cs_judgement *judgement,
                          struct cs_expect_verdict *missed)
 {
     bool is_missed = false;
     const struct cs_expect_verdict *open = nullptr;
-    for (size_t i = 0; i < judgement->expectation_count; i++) {
-        struct cs_expect_verdict *it = &judgement->expectations[i];
-        if (cs_expect_is_limit_of(cs_expect_form_named(it->expect->what), it->expect,
-                                  missed->expect)) {
-            it->fail_expected = it->verdict == CS_VERDICT_FAIL;
-            is_missed = is_missed || it->fail_expected;
-            open = it->verdict == CS_VERDICT_UNDECIDED ? it : open;
+    static const enum cs_expect_form forms[] = {TARGET_OUTAGE, TARGET_LOSS};
+    for (size_t k = 0; k < CS_LEN(forms) && !is_missed; k++) {
+        for (size_t i = 0; i < judgement->expectation_count; i++) {
+            struct cs_expect_verdict *it = &judgement->expectations[i];
+            if (cs_expect_is_limit_of(forms[k], it->expect, missed->expect)) {
+                it->fail_expected = it->verdict == CS_VERDICT_FAIL;
+                is_missed = is_missed || it->fail_expected;
+                open = it->verdict == CS_VERDICT_UNDECIDED ? it : open;
+            }
         }
     }
     missed->verdict = is_missed         ? CS_VERDICT_PASS
@@ -45,6 +49,9 @@ static void judge_missed(struct cs_arena *arena, struct cs_judgement *judgement,
 
 void cs_accept_misses(struct cs_arena *arena, struct cs_judgement *judgement)
 {
+    for (size_t i = 0; i < judgement->expectation_count; i++) {
+        judgement->expectations[i].fail_expected = false;
+    }
     for (size_t i = 0; i < judgement->expectation_count; i++) {
         if (cs_expect_form_named(judgement->expectations[i].expect->what) == MISSED) {
             judge_missed(arena, judgement, &judgement->expectations[i]);

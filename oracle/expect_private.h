@@ -148,8 +148,10 @@ static inline bool cs_expect_is_loss(const struct cs_expect *it)
     return it->form == TARGET_LOSS || it->form == LOSS_AT_MOST || it->form == LOSS_AT_LEAST;
 }
 
-/* Whether a record of this form is a limit of the target that `missed` names. That may name a
- * family of services, such as "client/Recording". */
+/* Whether `record` is a limit of this form (TARGET_OUTAGE or TARGET_LOSS) that `missed` may accept.
+ * That may name a family of services, such as "client/Recording". It accepts limits of one form:
+ * the one that it names, or else those for outages, or if none of these is missed, for data loss.
+ */
 bool cs_expect_is_limit_of(enum cs_expect_form form, const struct cs_record *record,
                            const struct cs_record *missed);
 

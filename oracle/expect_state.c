@@ -169,7 +169,7 @@ static int owner_of(const struct cs_observed *world, struct cs_ow_ref who)
 static const char *state_text(const struct cs_expects *expects, const struct cs_expect *it)
 {
     if (it->about_work) {
-        return cs_expect_works(expects, it->who) ? "working" : "not working";
+        return cs_expect_serves(expects, it->who) ? "working" : "not working";
     }
     return it->state == NULL ? "Unknown" : it->state;
 }

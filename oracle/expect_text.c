@@ -222,7 +222,10 @@ const char *cs_expect_wanted(const struct cs_expects *expects, const struct cs_e
                    : cs_arena_printf(arena, "%s fails over %s%s", who, times_wanted(expects, it),
                                      after(expects, it));
     case MISSED:
-        return cs_arena_printf(arena, "%s misses its target", who);
+        return cs_arena_printf(arena, "%s misses its %s", who,
+                               it->record->to == NULL                     ? "target"
+                               : cs_same_text(it->record->to, "DataLoss") ? "target for data loss"
+                                                                          : "target for outages");
     case PROPERTY:
         return cs_arena_printf(arena, "%s has %s", who, wanted);
     case VERDICT:

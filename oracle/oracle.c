@@ -1,6 +1,7 @@
 /* oracle/oracle.c: hands each record to the rules that asked for it, keeps their duties, and
  * sums up. */
 #include "oracle/oracle.h"
+#include "oracle/repetitions.h"
 
 #include "oracle/expect.h"
 #include "oracle/gaps.h"
@@ -534,6 +535,7 @@ static void conclude(struct judge *judge)
     for (size_t i = 0; i < result->expectation_count; i++) {
         result->expectations[i].of_run = result->expectations[i].verdict;
     }
+    cs_oracle_read_repetitions(judge->world->arena, trace, result);
     result->worst_run = SIZE_MAX;
     result->is_incomplete = cs_trace_is_imported(trace) && result->rules_undecided > 0;
     for (size_t i = 0; i < trace->count; i++) {

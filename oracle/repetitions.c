@@ -1,6 +1,8 @@
 /* Counts the repetitions that meet and miss each target, and draws the verdict. */
 #include "oracle/repetitions.h"
 
+#include <stdlib.h>
+
 #include "oracle/expect_private.h"
 
 struct result {
@@ -117,6 +119,78 @@ void cs_oracle_judge_repetitions(struct cs_arena *arena, struct cs_judgement *fi
     cs_accept_misses(arena, first);
     cs_judgement_conclude(first);
 }
+
+/* ---- In a saved trace ---- */
+
+static const char NOTE[] = "repetitions";
+
+const struct cs_trace *cs_oracle_note_repetitions(struct cs_arena *arena,
+                                                  const struct cs_trace *trace,
+                                                  const struct cs_judgement *judgement)
+{
+    struct cs_trace *copy = nullptr;
+    struct cs_record end = trace->records[trace->count - 1];
+    for (size_t i = 0; i < judgement->expectation_count; i++) {
+        const struct cs_expect_verdict *it = &judgement->expectations[i];
+        if (!it->is_target || it->verdict == it->of_run || it->verdict == CS_VERDICT_PASS) {
+            continue;
+        }
+        if (copy == nullptr) {
+            copy = cs_trace_new(arena);
+            for (size_t k = 0; k + 1 < trace->count; k++) {
+                cs_trace_add(copy, &trace->records[k]);
+            }
+        }
+        cs_trace_add(copy, &(struct cs_record){.seq = end.seq++,
+                                               .t_us = end.t_us,
+                                               .kind = CS_KIND_NOTE,
+                                               .cause = it->expect->seq,
+                                               .subject = it->expect->subject,
+                                               .from = it->sentence,
+                                               .to = cs_arena_printf(arena, "%zu", it->runs.missed),
+                                               .what = NOTE,
+                                               .value = (int64_t)it->runs.count,
+                                               .has_value = true});
+        end.value++;
+    }
+    if (copy == nullptr) {
+        return trace;
+    }
+    cs_trace_add(copy, &end);
+    return copy;
+}
+
+static void read_note(const struct cs_record *note, struct cs_expect_verdict *target)
+{
+    const size_t count = note->value > 0 ? (size_t)note->value : 0;
+    const size_t told = strtoul(note->to, nullptr, 10), missed = told < count ? told : count;
+    target->runs = (struct cs_target_runs){count, missed > 0 ? count - missed : 0, missed};
+    target->verdict = missed > 0 ? CS_VERDICT_FAIL : CS_VERDICT_UNDECIDED;
+    target->is_explained = missed == 0;
+    target->tested = target->tested || missed > 0;
+    target->sentence = note->from;
+}
+
+void cs_oracle_read_repetitions(struct cs_arena *arena, const struct cs_trace *trace,
+                                struct cs_judgement *judgement)
+{
+    for (size_t k = trace->count; k > 2; k--) {
+        const struct cs_record *note = &trace->records[k - 2]; /* they precede run.end */
+        if (note->kind != CS_KIND_NOTE || !cs_same_text(note->what, NOTE) || note->to == nullptr ||
+            note->from == nullptr) {
+            return;
+        }
+        for (size_t i = 0; i < judgement->expectation_count; i++) {
+            struct cs_expect_verdict *it = &judgement->expectations[i];
+            if (it->is_target && it->expect->seq == note->cause && it->verdict != CS_VERDICT_FAIL) {
+                read_note(note, it);
+                cs_accept_misses(arena, judgement);
+            }
+        }
+    }
+}
+
+/* ---- Further samples ---- */
 
 void cs_oracle_allow_met_targets(struct cs_judgement *judgement)
 {

@@ -4,6 +4,7 @@
 
 #include "oracle/verdict.h"
 #include "sim/base/arena.h"
+#include "sim/trace/trace.h"
 
 /* The verdicts of each repetition of one run. */
 struct cs_repeated;
@@ -22,6 +23,16 @@ void cs_repeated_take(struct cs_repeated *repeated, size_t number,
  * itself has decided them. New texts are the arena's. */
 void cs_oracle_judge_repetitions(struct cs_arena *arena, struct cs_judgement *first,
                                  const struct cs_repeated *repeated, size_t count);
+
+/* The trace to save: `trace` itself, or a copy in the arena with a note for each target that only
+ * the repetitions miss or leave undecided. */
+const struct cs_trace *cs_oracle_note_repetitions(struct cs_arena *arena,
+                                                  const struct cs_trace *trace,
+                                                  const struct cs_judgement *judgement);
+
+/* Applies such notes to the judgement of a saved trace. The caller concludes it. */
+void cs_oracle_read_repetitions(struct cs_arena *arena, const struct cs_trace *trace,
+                                struct cs_judgement *judgement);
 
 /* For a run that is only one more sample: it may meet a target that the scenario expects to be
  * missed. */

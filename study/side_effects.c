@@ -41,7 +41,7 @@ struct cs_side_effect_tests {
 static void list_failures(struct failing *it)
 {
     struct cs_arena *arena = it->bench.arena;
-    it->catalogue = cs_catalogue_of(arena, it->bench.scenario.design);
+    it->catalogue = cs_possible_failures_of(arena, it->bench.scenario.design);
     it->bench.room = it->catalogue->most_steps;
     it->bench.has_one_start = true;
     const size_t count = it->catalogue->count;

@@ -171,6 +171,8 @@ check(conclusions/swapped-pair conclusions COST 20
       RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 8044 --only architectures)
 check(conclusions/inputs conclusions+ci COST 10
       RUN node tests/conclusions/inputs/main.mjs --program "${PROGRAM}" --every 37)
+check(conclusions/needs conclusions+ci COST 10
+      RUN node tests/conclusions/needs/main.mjs --program "${PROGRAM}" --every 3)
 check(conclusions/sentences conclusions+ci COST 15
       RUN node tests/conclusions/sentences/main.mjs --program "${PROGRAM}" --every 12 --designs 4)
 check(conclusions/suites conclusions+ci COST 20

@@ -235,6 +235,10 @@ static void judge_expectation(struct cs_running *run, const struct cs_expect_ver
 {
     const struct cs_scenario *scenario = run->scenario;
     run->result->expectations += verdict->verdict == CS_VERDICT_PASS;
+    if (verdict->fail_expected) {
+        run->result->accepted[run->result->n_accepted++] = cs_arena_strdup(run->arena,
+                                                                           verdict->sentence);
+    }
     if (verdict->verdict == CS_VERDICT_PASS || verdict->fail_expected) {
         return;
     }
@@ -349,6 +353,9 @@ static void judge(struct cs_running *run)
     struct cs_expected *expected = CS_NEW_ARRAY(run->arena, struct cs_expected,
                                                 judgement->expectation_count + 1);
     bool untested = is_untested(judgement);
+    run->result->accepted = CS_NEW_ARRAY(run->arena, const char *,
+                                         judgement->expectation_count + 1);
+    run->result->n_accepted = 0;
     for (size_t i = 0; i < judgement->expectation_count; i++) {
         const char *warning = cs_warning_of_verdict(run->arena, run->scenario, judgement, i);
         if (warning != NULL && !untested) {
@@ -663,6 +670,11 @@ void cs_case_keep(struct cs_arena *arena, struct cs_suite_case *result)
         expected[i].clause = cs_arena_strdup(arena, expected[i].clause);
     }
     result->expected = expected;
+    const char **accepted = CS_NEW_ARRAY(arena, const char *, result->n_accepted + 1);
+    for (size_t i = 0; i < result->n_accepted; i++) {
+        accepted[i] = cs_arena_strdup(arena, result->accepted[i]);
+    }
+    result->accepted = accepted;
     const char **warnings = CS_NEW_ARRAY(arena, const char *, result->n_warnings + 1);
     for (size_t i = 0; i < result->n_warnings; i++) {
         warnings[i] = cs_arena_strdup(arena, result->warnings[i]);

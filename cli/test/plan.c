@@ -66,6 +66,12 @@ void cs_plan_add_scenario(struct cs_plan *plan, const char *file, const struct c
         .n_tags = peek->n_tags};
 }
 
+/* `init` writes it beside the tests. */
+static bool is_schema(const char *file)
+{
+    return cs_ends_with(file, ".schema.json");
+}
+
 static void add_found(struct cs_plan *plan, const char *file)
 {
     struct cs_peek peek = cs_file_peek(plan->arena, file);
@@ -79,7 +85,7 @@ static void add_found(struct cs_plan *plan, const char *file)
         }
         break;
     case CS_FILE_OTHER:
-        if (!cs_ends_with(file, ".schema.json")) { /* `init` writes it beside the tests */
+        if (!is_schema(file)) {
             add_met(plan, file, CS_MET_OTHER);
         }
         break;
@@ -196,6 +202,9 @@ static int add_file(struct cs_plan *plan, const char *file, struct cs_text *why)
             file);
         return CS_EXIT_USAGE;
     case CS_FILE_OTHER:
+        if (is_schema(file)) {
+            break; /* a pattern such as "*.json" finds it */
+        }
         cs_text_printf(why,
                        "%s is neither a scenario (\"design\", \"actions\", \"until\", \"expect\") "
                        "nor a suite (\"scenarios\")",

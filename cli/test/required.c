@@ -16,7 +16,7 @@ struct cs_suite_case cs_required_targets(struct cs_arena *arena, const struct cs
         }
     }
     struct cs_problem *problems = CS_NEW_ARRAY(arena, struct cs_problem, total + 1);
-    struct cs_suite_case result = {.name = "required-targets",
+    struct cs_suite_case result = {.name = CS_REQUIRED_CASE,
                                    .title = "Every target is tested",
                                    .outcome = CS_OUTCOME_PASSED,
                                    .problems = problems};

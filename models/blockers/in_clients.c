@@ -5,6 +5,7 @@
 #include "models/xprotect/clients.h"
 #include "models/xprotect/components.h"
 #include "models/xprotect/identity.h"
+#include "models/xprotect/recorders.h"
 #include "models/xprotect/standby.h"
 
 /* ---- Recording and video ---- */
@@ -13,10 +14,10 @@
 static bool cameras_block(struct cs_walk *walk, int copy, int recorder)
 {
     const struct cs_world *w = walk->w;
-    const struct cs_xprotect *xprotect = &w->design->xprotect;
     const int machine = w->copies[copy].machine, mark = walk->count;
-    if (xprotect->has_camera_network) {
-        (void)cs_link_blocks(walk, machine, xprotect->camera_network);
+    const int own = cs_camera_network(w->design, machine);
+    if (own != CS_NONE) {
+        (void)cs_link_blocks(walk, machine, own);
     }
     const int site = w->design->components[recorder].recorder.camera_site - 1;
     if (site != CS_NONE) {
@@ -82,11 +83,28 @@ static void standbys_block(struct cs_walk *walk, int recorder)
     cs_keep_faults(walk, mark);
 }
 
+/* The failed network over which all recording servers and standbys reach cameras; else CS_NONE. */
+static int failed_camera_network(const struct cs_world *w)
+{
+    int shared = CS_NONE;
+    for (const struct cs_copy *it = w->copies; it < w->copies + w->n_copies; it++) {
+        if (it->type == CS_C_RECORDING_SERVER || it->type == CS_C_FAILOVER_RECORDING_SERVER) {
+            const int own = cs_camera_network(w->design, it->machine);
+            if (own == CS_NONE || !w->networks[own].failed ||
+                (shared != CS_NONE && own != shared)) {
+                return CS_NONE;
+            }
+            shared = own;
+        }
+    }
+    return shared;
+}
+
 static bool camera_network_blocks(struct cs_walk *walk)
 {
     const struct cs_world *w = walk->w;
-    const int network = w->design->xprotect.camera_network, mark = walk->count;
-    if (!w->design->xprotect.has_camera_network || !w->networks[network].failed) {
+    const int network = failed_camera_network(w), mark = walk->count;
+    if (network == CS_NONE) {
         return false;
     }
     (void)cs_network_blocks(walk, network, CS_NONE);

@@ -169,7 +169,7 @@ static void own_state_blocks(struct cs_walk *walk, int r, int owner)
             process_blocks(walk, r);
         }
         monitoring_blocks(walk, mark, r);
-        if (!run->works && run->place == owner) {
+        if (!run->serves && run->place == owner) {
             (void)cs_unserving_blocks(walk, cs_resource_slot(w, r, owner), name);
         }
     } else if (is_left_failed(w, r) && owner != CS_NONE) {
@@ -357,7 +357,7 @@ static bool needed_block(struct cs_walk *walk, const struct needed *needed)
     int failed = CS_NONE;
     for (int i = 0; i < needed->count; i++) {
         int r = needed->list[i];
-        if (!w->resources[r].works && !is_spare(w, r, owner)) {
+        if (!w->resources[r].serves && !is_spare(w, r, owner)) {
             own_state_blocks(walk, r, owner);
             failed = is_left_failed(w, r) ? r : failed;
         }
@@ -393,7 +393,7 @@ bool cs_role_blocks(struct cs_walk *walk, int group, const bool *auxiliary)
         if (!auxiliary[r] && !w->resources[r].absent &&
             w->design->resources[r].props[CS_P_PERSISTENT_STATE].value != 0) {
             needed.list[needed.count++] = (int16_t)r;
-            works = works && (w->resources[r].works || is_spare(w, r, w->groups[group].owner));
+            works = works && (w->resources[r].serves || is_spare(w, r, w->groups[group].owner));
         }
     }
     return !works && needed_block(walk, &needed);

@@ -276,6 +276,10 @@ static void access_blocks(struct cs_walk *walk, int d, int machine, int from)
         (void)cs_blame(walk, true, name, CS_ON(CS_M_NODE, machine, CS_V_REMOVE_LOGIN));
         (void)cs_explain(walk, mark, CS_B_REPLICA_LOGIN, name, NULL);
     }
+    const int idle = machine == CS_NONE ? CS_NONE : cs_database_idle_resource(w, d);
+    if (idle != CS_NONE) {
+        (void)cs_resource_blocks(walk, idle);
+    }
     const int blocked = machine == CS_NONE ? CS_NONE : cs_database_blocked_slot(w, d, machine);
     if (blocked != CS_NONE) {
         (void)cs_unserving_blocks(walk, blocked,

@@ -86,6 +86,26 @@ static cs_time next_is(const struct cs_world *w, uint32_t r, cs_time from)
                         from);
 }
 
+static bool is_disk_awaited(const struct cs_world *w, uint32_t r)
+{
+    const int disk = w->design->resources[r].disk;
+    return disk != CS_NONE && cs_disk_is_awaited(w, disk, w->resources[r].place);
+}
+
+/* IsAlive reads the volume, so it hangs for as long as requests are held (4.2.b). */
+static void watch_held_poll(struct cs_world *w, uint32_t r, bool is_held)
+{
+    struct cs_resource_run *res = &w->resources[r];
+    if (is_held == res->polls_held) {
+        return;
+    }
+    res->polls_held = is_held;
+    const cs_time call = is_held ? next_is(w, r, cs_world_now(w)) : CS_NEVER;
+    const cs_time limit = cs_resource_time(w, (int)r, CS_P_DEADLOCK_TIMEOUT);
+    post(w, r, CS_RES_ON_DEADLOCK,
+         call > CS_TIME_MAX || limit == CS_NEVER ? CS_NEVER : call + limit);
+}
+
 /* A call hangs: at once while coming online, else with the next poll. */
 static void arm_deadlock(struct cs_world *w, uint32_t r)
 {
@@ -113,10 +133,12 @@ void cs_health_arm(struct cs_world *w, int resource)
     uint32_t r = (uint32_t)resource;
     struct cs_resource_run *res = &w->resources[r];
     if (res->hung && (res->state == CS_RES_ONLINE || res->state == CS_RES_ONLINE_PENDING)) {
+        watch_held_poll(w, r, false);
         arm_deadlock(w, r);
         return;
     }
     bool watched = cs_health_watched(w, resource);
+    watch_held_poll(w, r, watched && is_disk_awaited(w, r));
     cs_diagnostics_arm(w, resource, watched);
     if (!watched) {
         cs_unpost(&w->kernel, CS_CAST_RESOURCE, r, CS_RES_ON_LOOKS_ALIVE);
@@ -150,7 +172,7 @@ void cs_health_start(struct cs_world *w, int resource)
 void cs_health_stop(struct cs_world *w, int resource)
 {
     uint32_t r = (uint32_t)resource;
-    w->resources[r].defect = false;
+    w->resources[r].defect = w->resources[r].polls_held = false;
     cs_diagnostics_arm(w, resource, false);
     cs_unpost(&w->kernel, CS_CAST_RESOURCE, r, CS_RES_ON_LOOKS_ALIVE);
     cs_unpost(&w->kernel, CS_CAST_RESOURCE, r, CS_RES_ON_IS_ALIVE);
@@ -257,11 +279,14 @@ static bool is_monitor_unkillable(const struct cs_world *w, uint32_t r)
 static void deadlock(struct cs_world *w, uint32_t r)
 {
     struct cs_resource_run *res = &w->resources[r];
-    if (!res->hung || res->place == CS_NONE || !cs_host_runs(w, res->place)) {
+    if (res->place == CS_NONE || !cs_host_runs(w, res->place) ||
+        !(res->hung || (res->polls_held && is_disk_awaited(w, r)))) {
         return;
     }
     cs_time limit = cs_resource_time(w, (int)r, CS_P_DEADLOCK_TIMEOUT);
-    cs_because(&w->kernel, res->hung_by);
+    if (res->hung) {
+        cs_because(&w->kernel, res->hung_by);
+    }
     cs_tell(w, (struct cs_record){.kind = CS_KIND_DETECT,
                                   .subject = w->names.resource[r],
                                   .object = w->names.node[res->place],

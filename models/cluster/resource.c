@@ -9,7 +9,6 @@
 #include "models/cluster/membership.h"
 #include "models/cluster/names.h"
 #include "models/cluster/network.h"
-#include "models/cluster/paths.h"
 #include "models/cluster/second.h"
 #include "models/cluster/service.h"
 #include "models/cluster/storage.h"
@@ -46,7 +45,9 @@ bool cs_resource_up(const struct cs_world *w, int resource)
     return w->resources[resource].state == CS_RES_ONLINE;
 }
 
-bool cs_providers_up(const struct cs_world *w, int resource)
+/* The value of the resource's dependency expression, if `is` says which providers count. */
+static inline bool providers_are(const struct cs_world *w, int resource,
+                                 bool (*is)(const struct cs_world *w, int provider))
 {
     const struct cs_resource *design = &w->design->resources[resource];
     if (design->postfix_length == 0) {
@@ -57,7 +58,7 @@ bool cs_providers_up(const struct cs_world *w, int resource)
     for (int i = 0; i < design->postfix_length; i++) {
         int16_t item = design->postfix[i];
         if (item >= 0) {
-            stack[depth++] = cs_resource_up(w, item) || w->resources[item].absent;
+            stack[depth++] = is(w, item) || w->resources[item].absent;
             continue;
         }
         CS_ASSERT(depth >= 2);
@@ -67,6 +68,11 @@ bool cs_providers_up(const struct cs_world *w, int resource)
     }
     CS_ASSERT(depth == 1);
     return stack[0];
+}
+
+bool cs_providers_up(const struct cs_world *w, int resource)
+{
+    return providers_are(w, resource, cs_resource_up);
 }
 
 static bool may_come_online(const void *v, uint32_t r)
@@ -142,12 +148,10 @@ static bool started_well(const void *v, uint32_t r)
 
 /* ---- Work: the thing itself ---- */
 
-/* SQL Server that serves nobody keeps its databases open, and they refuse access (sql/access.c). */
 static bool is_blocked(const struct cs_world *w, uint32_t r)
 {
     return w->g->n_unserving != 0 &&
-           cs_resource_has(w, (int)r, w->resources[r].place, CS_DEFECT_BLOCK) &&
-           cs_instance_as(w, (int)r) == CS_NONE;
+           cs_resource_has(w, (int)r, w->resources[r].place, CS_DEFECT_BLOCK);
 }
 
 static const char *reason_of(const struct cs_world *w, uint32_t r)
@@ -178,13 +182,13 @@ static bool works(const struct cs_world *w, uint32_t r)
     if (res->process != CS_PROC_WELL || place == CS_NONE || !cs_host_runs(w, place)) {
         return false;
     }
-    if (is_blocked(w, r)) {
-        return false;
+    if (is_blocked(w, r) && cs_instance_as(w, (int)r) == CS_NONE) {
+        return false; /* a blocked SQL Server keeps its databases open, and they refuse access */
     }
     switch (class_of(w, r)) {
     case CS_CLASS_DISK:
         return design->disk == CS_NONE ||
-               (cs_path_up(w, place, design->disk) && !cs_path_changes(w, place) &&
+               (cs_disk_answers(w, design->disk, place) &&
                 w->disks[design->disk].holder == place && !w->disks[design->disk].corrupt);
     case CS_CLASS_ADDRESS:
         return design->network == CS_NONE || cs_link_up(w, place, design->network);
@@ -197,28 +201,54 @@ static bool works(const struct cs_world *w, uint32_t r)
     return true;
 }
 
+static bool serves(const struct cs_world *w, int resource)
+{
+    return w->resources[resource].serves;
+}
+
+/* Passes the change on to those who work themselves. The others are updated on their own account,
+ * and the cluster ends those whose provider it has ended. */
+static void update_dependents(struct cs_world *w, uint32_t r)
+{
+    const struct cs_resource *design = &w->design->resources[r];
+    const uint64_t cause = w->kernel.state->cause;
+    for (int i = 0; w->resources[r].process != CS_PROC_NONE && i < design->n_dependents; i++) {
+        const int dependent = design->dependents[i];
+        if (w->resources[dependent].works && works(w, (uint32_t)dependent)) {
+            cs_work_update(w, dependent, NULL);
+            cs_because(&w->kernel, cause);
+        }
+    }
+}
+
 void cs_work_update(struct cs_world *w, int resource, const char *why)
 {
-    uint32_t r = (uint32_t)resource;
+    const uint32_t r = (uint32_t)resource;
     struct cs_resource_run *res = &w->resources[r];
-    bool now = works(w, r);
-    if (now == res->works) {
+    const bool worked = res->works;
+    res->works = works(w, r);
+    const bool now = res->works && !is_blocked(w, r) && providers_are(w, resource, serves);
+    if (worked != res->works || now != res->serves) {
+        cs_resource_noticed(w, resource);
+    }
+    if (now == res->serves) {
         return;
     }
-    res->works = now;
-    cs_resource_noticed(w, resource);
-    uint64_t cause = w->kernel.state->cause;
+    res->serves = now;
+    const char *reason = why != NULL ? why : worked && res->works ? "provider" : reason_of(w, r);
+    const uint64_t cause = w->kernel.state->cause;
     cs_tell(w, (struct cs_record){
                    .kind = CS_KIND_WORK,
                    .subject = w->names.resource[r],
                    .object = res->place == CS_NONE ? NULL : w->names.node[res->place],
                    .from = now ? "not working" : "working",
                    .to = now ? "working" : "not working",
-                   .what = why != NULL ? why : reason_of(w, r),
+                   .what = reason,
                });
     if (!now || why == NULL) {
         cs_because(&w->kernel, cause); /* what the cluster does follows from the fault itself */
     }
+    update_dependents(w, r);
 }
 
 void cs_work_update_all(struct cs_world *w, const char *why)

@@ -51,6 +51,8 @@ struct cs_node_run {
     int16_t path;       /* to the storage, with MPIO: its number (paths.c) + 1; 0: none */
     bool path_lost;     /* … since path_lost_at */
     cs_time path_lost_at;
+    bool waits; /* its disk requests have been held since waits_since */
+    cs_time waits_since;
     struct cs_config config;
     struct cs_stream boot, down, start, join, dump;
 };
@@ -86,7 +88,8 @@ struct cs_resource_run {
     int8_t place;    /* node on which it was last brought online; CS_NONE */
     bool want;       /* to be brought online as soon as its providers are */
     bool persistent; /* PersistentState: to be online after a move */
-    bool works;      /* as last emitted */
+    bool works;      /* the thing itself is in order, as last looked at */
+    bool serves;     /* it works, and so does all that it needs; as last emitted */
     bool maintenance;
     bool stall_stop;
     bool killed_early; /* while it was coming online */
@@ -94,6 +97,7 @@ struct cs_resource_run {
     bool checked;      /* a disk: its file system is checked while it comes online */
     bool hung;         /* its entry points do not return */
     bool unkillable;
+    bool polls_held;   /* a disk: CS_RES_ON_DEADLOCK is posted for an IsAlive that waits */
     bool deadlocked;   /* event 1230 was logged for the call that hangs */
     bool separate;     /* runs in a monitor of its own */
     bool duplicate;    /* another machine has its address */

@@ -184,7 +184,7 @@ static void reset_resource(struct cs_world *w, int r, uint64_t seed, uint32_t re
     res->state = CS_RES_ONLINE;
     res->process = CS_PROC_WELL;
     res->place = group->owner;
-    res->works = true;
+    res->works = res->serves = true;
     res->looks_phase = phase_of(&phase, cs_resource_time(w, r, CS_P_LOOKS_ALIVE));
     res->is_phase = phase_of(&phase, cs_resource_time(w, r, CS_P_IS_ALIVE));
     struct cs_stream report = cs_stream_for(cs_stream_named(seed, replication, "diagnostics"),
@@ -231,7 +231,7 @@ static void reset_roles(struct cs_world *w, uint64_t seed, uint32_t replication)
         if (res->state == CS_RES_ONLINE && !cs_providers_up(w, r)) {
             res->state = CS_RES_OFFLINE;
             res->process = CS_PROC_NONE;
-            res->works = false;
+            res->works = res->serves = false;
             res->place = CS_NONE;
         }
     }
@@ -275,7 +275,7 @@ static void reset_without_quorum(struct cs_world *w)
         res->state = CS_RES_OFFLINE;
         res->process = CS_PROC_NONE;
         res->place = CS_NONE;
-        res->works = false;
+        res->works = res->serves = false;
     }
     for (int i = 0; i < w->design->n_disks; i++) {
         w->disks[i].holder = CS_NONE;

@@ -64,6 +64,55 @@ static void update_sessions(struct cs_world *w, int disk)
     }
 }
 
+/* ---- held requests ---- */
+
+/* The longest wait for a disk that is no outage. SQL Server reports a request as stuck after this
+ * time (error 833; facts 4.2.h). */
+static const cs_time LONGEST_BRIEF_WAIT = 15 * CS_SECOND;
+
+/* When the node's wait becomes an outage: when it is no longer brief, or its requests fail. */
+static cs_time wait_counts_from(const struct cs_world *w, int node)
+{
+    const cs_time hold = cs_requests_held(w);
+    return w->nodes[node].waits_since + (hold < LONGEST_BRIEF_WAIT ? hold : LONGEST_BRIEF_WAIT);
+}
+
+bool cs_disk_is_awaited(const struct cs_world *w, int disk, int node)
+{
+    return w->nodes[node].waits && cs_disk_fails_from(w, disk, node) > cs_world_now(w);
+}
+
+bool cs_disk_answers(const struct cs_world *w, int disk, int node)
+{
+    return w->nodes[node].waits
+               ? cs_disk_is_awaited(w, disk, node) && cs_world_now(w) < wait_counts_from(w, node)
+               : cs_path_up(w, node, disk);
+}
+
+/* Notes whose requests are held, and posts the next time at which a wait becomes an outage. */
+static void update_waits(struct cs_world *w)
+{
+    const cs_time now = cs_world_now(w);
+    cs_time next = CS_NEVER;
+    if (w->design->n_disks == 0) {
+        return;
+    }
+    for (int node = 0; node < w->design->n_nodes; node++) {
+        struct cs_node_run *run = &w->nodes[node];
+        const bool waits = is_session_lost(w, node) ||
+                           (cs_path_changes(w, node) && cs_host_runs(w, node));
+        run->waits_since = !waits ? 0 : run->waits ? run->waits_since : now;
+        run->waits = waits;
+        const cs_time from = waits ? wait_counts_from(w, node) : now;
+        next = from > now && from < next ? from : next;
+    }
+    if (next == CS_NEVER) {
+        cs_unpost(&w->kernel, CS_CAST_DISK, 0, CS_DISK_ON_WAIT);
+    } else if (cs_due(&w->kernel, CS_CAST_DISK, 0, CS_DISK_ON_WAIT) != next) {
+        cs_post_at(&w->kernel, CS_CAST_DISK, 0, CS_DISK_ON_WAIT, next, CS_BAND_CLOCKWORK);
+    }
+}
+
 /* ---- renewals ---- */
 
 /* The resource that stands for a disk, CS_NONE when there is none. */
@@ -176,6 +225,7 @@ void cs_sessions_change(struct cs_world *w)
         }
         post_defence(w, disk);
     }
+    update_waits(w);
 }
 
 void cs_disks_retime(struct cs_world *w)
@@ -196,6 +246,8 @@ void cs_disks_retimed(struct cs_world *w)
             cs_disk_eager(w, disk);
         }
     }
+    update_waits(w);
+    cs_work_update_all(w, NULL);
     for (int resource = 0; resource < w->design->n_resources; resource++) {
         cs_health_arm(w, resource);
     }
@@ -365,6 +417,11 @@ void cs_disk_clock(struct cs_world *w, uint32_t disk, uint8_t trigger)
         cs_physical_change(w);
         return;
     }
+    if (trigger == CS_DISK_ON_WAIT) {
+        update_waits(w);
+        cs_work_update_all(w, NULL);
+        return;
+    }
     if (w->disks[disk].holder == CS_NONE) {
         return;
     }
@@ -392,7 +449,7 @@ void cs_disk_eager(struct cs_world *w, int disk)
 static const struct cs_named disk_states[] = {{"None", "renewals are not state changes"}};
 static const struct cs_named disk_triggers[CS_DISK_TRIGGERS] = {
     [CS_DISK_ON_RENEW] = {"renew", NULL}, [CS_DISK_ON_DEFEND] = {"defend", NULL},
-    [CS_DISK_ON_PATH] = {"path", NULL}};
+    [CS_DISK_ON_PATH] = {"path", NULL}, [CS_DISK_ON_WAIT] = {"wait", NULL}};
 static uint16_t disk_first[CS_DISK_TRIGGERS];
 
 struct cs_machine cs_machine_disk = CS_TIMERS_ONLY("disk", "The reservation of a disk.",

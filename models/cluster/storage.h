@@ -8,6 +8,10 @@ bool cs_path_up(const struct cs_world *w, int node, int disk); /* reads and writ
 /* From when on requests of the node that holds the disk fail: now or before; later, while they wait
  * for its iSCSI session; CS_NEVER. */
 cs_time cs_disk_fails_from(const struct cs_world *w, int disk, int node);
+/* Whether the node's requests to the disk are held, and neither answered nor failed. */
+bool cs_disk_is_awaited(const struct cs_world *w, int disk, int node);
+/* Whether they are answered, or have been held too briefly to count as an outage. */
+bool cs_disk_answers(const struct cs_world *w, int disk, int node);
 void cs_disk_reserve(struct cs_world *w, int disk, int node); /* reserves, or preempts another */
 /* Whether a node of another cluster has the disk and keeps it. */
 bool cs_disk_is_defended(const struct cs_world *w, int disk, int node);

@@ -284,7 +284,7 @@ struct cs_xprotect {
     int external_entered_on; /* node on which an external provider was applied; CS_NONE: none */
     struct cs_address registered[CS_COMPONENT_TYPES]; /* Registered Services, by component type */
     struct cs_address service_address;                /* Network, Service address (LAN) */
-    bool has_camera_network; /* else recording servers always reach their cameras */
+    bool has_camera_network; /* else each server reaches cameras over its own network */
     int camera_network;
     const struct cs_failover_group *failover_groups;
     int n_failover_groups;
@@ -714,6 +714,7 @@ struct cs_hazard {
     const char *entry;  /* the member of "Failures" that names it, and not just its kind; NULL */
     int kind;           /* enum cs_hazard_id; CS_NONE: the design's own */
     bool never;
+    bool is_ruled_out;         /* the design says "never", rather than giving no rate */
     bool is_common_cause;      /* of redundant parts */
     struct cs_duration every;  /* from the start, or from the end of the repair, to the next */
     struct cs_duration repair; /* from the failure, or when a crew is free, until it is mended */

@@ -20,22 +20,32 @@ static bool has_lost_tempdb(const struct cs_world *w, int instance)
     return false;
 }
 
+static bool is_idle(const struct cs_world *w, int resource)
+{
+    return resource != CS_NONE && w->resources[resource].process == CS_PROC_WELL &&
+           !w->resources[resource].serves;
+}
+
+int cs_database_idle_resource(const struct cs_world *w, int database)
+{
+    const struct cs_instance *it = &w->instances[w->instance_of[database]];
+    const int disk = w->databases[database].own_disk - 1;
+    return it->way == &cs_sql_clustered && is_idle(w, it->resource) &&
+                   w->resources[it->resource].works
+               ? it->resource
+           : is_idle(w, disk) ? disk
+                              : CS_NONE;
+}
+
 int cs_database_blocked_slot(const struct cs_world *w, int database, int machine)
 {
-    const struct cs_design *design = w->design;
-    if (machine >= design->n_nodes) {
-        const int slot = cs_instance_slot(w, machine - design->n_nodes);
-        return cs_has_defect(w, slot, CS_DEFECT_BLOCK) ? slot : CS_NONE;
-    }
-    const int own = w->instances[w->instance_of[database]].resource;
-    const int disk = design->sql.databases[database].disk;
-    for (int r = 0; r < design->n_resources; r++) {
-        bool is_needed = r == own || (disk != CS_NONE && design->resources[r].disk == disk);
-        if (is_needed && cs_resource_has(w, r, machine, CS_DEFECT_BLOCK)) {
-            return cs_resource_slot(w, r, machine);
-        }
-    }
-    return CS_NONE;
+    const struct cs_instance *it = &w->instances[w->instance_of[database]];
+    const int computer = machine - w->design->n_nodes;
+    const int slot = computer >= 0 ? cs_instance_slot(w, computer)
+                     : it->way == &cs_sql_on_node && it->resource != CS_NONE
+                         ? cs_resource_slot(w, it->resource, machine)
+                         : CS_NONE;
+    return slot != CS_NONE && cs_has_defect(w, slot, CS_DEFECT_BLOCK) ? slot : CS_NONE;
 }
 
 bool cs_lacks_login(const struct cs_world *w, int machine)
@@ -56,7 +66,8 @@ static const char *refusal_on(const struct cs_world *w, int database, int machin
     if (cs_lacks_login(w, machine)) {
         return "the login is missing";
     }
-    if (w->g->n_unserving != 0 && cs_database_blocked_slot(w, database, machine) != CS_NONE) {
+    if (cs_database_idle_resource(w, database) != CS_NONE ||
+        (w->g->n_unserving != 0 && cs_database_blocked_slot(w, database, machine) != CS_NONE)) {
         return "its instance or disk serves nobody";
     }
     const int named = cs_named_replica_node(w->design);

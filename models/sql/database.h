@@ -53,8 +53,10 @@ bool cs_database_restored(struct cs_world *w, int database);
  * to make it, or the database is in recovery. */
 bool cs_database_renew(struct cs_world *w, int database);
 
-/* What keeps applications from a database whose instance runs on the machine: the slot of that
- * instance or of its disk, if it serves nobody (CS_NONE: both serve); a missing login. */
+/* What keeps applications from a database whose instance runs on the machine: the resource of the
+ * instance or of the database's disk, if it is there and doesn't serve; the slot of an instance
+ * that is no resource, if it is blocked; a missing login. CS_NONE: there is no such thing. */
+int cs_database_idle_resource(const struct cs_world *w, int database);
 int cs_database_blocked_slot(const struct cs_world *w, int database, int machine);
 bool cs_lacks_login(const struct cs_world *w, int machine);
 

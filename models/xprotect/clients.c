@@ -128,8 +128,8 @@ static bool has_session(const struct view *view)
 /* What keeps the recorder's cameras from a machine; CS_NONE is none. */
 static enum lack cameras(const struct cs_world *w, int recorder, int machine)
 {
-    const struct cs_xprotect *xprotect = &w->design->xprotect;
     const int site = w->design->components[recorder].recorder.camera_site - 1;
+    const int network = machine == CS_NONE ? CS_NONE : cs_camera_network(w->design, machine);
     if (site != CS_NONE && cs_domain_is_dark(w, site)) {
         return NO_CAMERA_POWER;
     }
@@ -137,8 +137,7 @@ static enum lack cameras(const struct cs_world *w, int recorder, int machine)
            : site != CS_NONE && w->g->cuts != 0 &&
                    !cs_domains_linked(w, cs_domain_now(w, machine), site)
                ? NO_CAMERA_LINK
-           : xprotect->has_camera_network &&
-                   !cs_machine_reaches_network(w, machine, xprotect->camera_network)
+           : network != CS_NONE && !cs_machine_reaches_network(w, machine, network)
                ? NO_CAMERAS
                : NOTHING;
 }

@@ -129,7 +129,7 @@ static struct cs_attention attention_to(const struct cs_design *design, int r)
         who.news = CS_NEWS_INSTANCE | CS_NEWS_DATABASES;
     }
     for (int d = 0; class == CS_CLASS_DISK && d < design->sql.n_databases; d++) {
-        who.news |= cs_database_own_disk(design, d) == r ? CS_NEWS_INSTANCE : 0;
+        who.news |= cs_database_own_disk(design, d) == r ? CS_NEWS_INSTANCE | CS_NEWS_DATABASES : 0;
     }
     for (int i = 0; i < design->n_components; i++) {
         if (design->components[i].resource == r) { /* no other one runs as it */

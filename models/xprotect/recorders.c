@@ -52,6 +52,24 @@ int cs_recorder_named(const struct cs_world *w, const struct cs_action_spec *act
     return computer == CS_NONE ? CS_NONE : w->only_recorder[computer];
 }
 
+int cs_camera_network(const struct cs_design *design, int machine)
+{
+    enum { CLIENTS = 3 };
+    if (design->xprotect.has_camera_network) {
+        return design->xprotect.camera_network;
+    }
+    if (machine >= design->n_nodes) {
+        return design->computers[machine - design->n_nodes].network;
+    }
+    for (int k = 0; k < design->n_networks; k++) {
+        if (cs_has(design->networks[k].nodes, machine) &&
+            design->networks[k].props[CS_P_ROLE].value == CLIENTS) {
+            return k;
+        }
+    }
+    return CS_NONE;
+}
+
 bool cs_cameras_look(struct cs_world *w)
 {
     enum { UNSEEN, REACHED, LOST, DIVIDED };
@@ -63,6 +81,12 @@ bool cs_cameras_look(struct cs_world *w)
         w->g->cameras = network->failed || network->loss_ppm >= 1000000 ? LOST
                         : w->g->cuts != 0                               ? DIVIDED
                                                                         : REACHED;
+    }
+    for (int k = 0; !xprotect->has_camera_network && k < w->design->n_networks; k++) {
+        const struct cs_network_run *network = &w->networks[k];
+        if (network->failed || network->loss_ppm >= 1000000 || w->g->cuts != 0) {
+            w->g->cameras = DIVIDED;
+        }
     }
     for (int d = 0; xprotect->places_cameras && d < w->design->infrastructure.n_domains; d++) {
         w->g->cameras = w->domains[d].failed || w->g->cuts != 0 ? DIVIDED : w->g->cameras;

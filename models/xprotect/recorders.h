@@ -13,6 +13,10 @@ void cs_recorders_index(struct cs_world *w, struct cs_arena *arena);
  * computer or that component; CS_NONE. */
 int cs_recorder_named(const struct cs_world *w, const struct cs_action_spec *action);
 
+/* The network over which the machine reaches cameras: the design's camera network, or else its own
+ * network for clients. CS_NONE: it is on none. */
+int cs_camera_network(const struct cs_design *design, int machine);
+
 /* Whether something may have changed since the last call for all who record from the camera
  * network or a site: its failure, or a link between fault domains. True at the first call of a run.
  */

@@ -801,7 +801,9 @@ static void take_in(struct cs_observed *world, const struct cs_record *record)
     case CS_KIND_DECLARE: cs_observed_declare(world, record); return;
     case CS_KIND_LINK: cs_observed_link(world, record); return;
     case CS_KIND_SET:
-        disturb(world, record);
+        if (strcmp(record->what, "Access") != 0) { /* that only follows from something else */
+            disturb(world, record);
+        }
         if (known) {
             cs_observed_set(world, record);
         }

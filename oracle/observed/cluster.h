@@ -375,6 +375,7 @@ struct cs_ow_copy {
     cs_time since;
     uint64_t seq;
     const char *address; /* ManagementServerAddress */
+    int camera_network;  /* 1 + the network of its own over which it records; 0: none */
 };
 
 /* What protects the data of the Identity Provider. */
@@ -436,6 +437,7 @@ struct cs_observed {
     enum cs_ow_state cluster_state;
     int witness; /* the resource that is the witness */
     int camera_network;
+    bool cameras_share_networks; /* with their recording servers: there is no camera network */
     cs_time given_for_resources, given_for_software; /* the sums of given_times.h */
     struct cs_ow_fault *faults;                      /* in force */
     int fault_count, fault_room;

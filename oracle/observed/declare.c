@@ -409,6 +409,9 @@ void cs_observed_link(struct cs_observed *world, const struct cs_record *record)
         world->resources[a.index].stored_on = b;
     } else if (a.type == CS_OW_GROUP && b.type == CS_OW_GROUP && !strcmp(how, "depends-on")) {
         world->groups[a.index].depends = true;
+    } else if (a.type == CS_OW_COPY && b.type == CS_OW_NETWORK && !strcmp(how, "cameras-on")) {
+        world->copies[a.index].camera_network = b.index + 1;
+        world->cameras_share_networks = true;
     } else if (b.type == CS_OW_NETWORK && !strcmp(how, "cameras-on")) {
         world->camera_network = b.index;
     } else if (a.type == CS_OW_DISK && b.type == CS_OW_NODE && !strcmp(how, "seen-by")) {

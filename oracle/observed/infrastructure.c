@@ -456,11 +456,23 @@ bool cs_told_cameras_away(const struct cs_observed *world, int recorder, struct 
                          cs_told_parts_cut(world, site, cs_told_machine_part(world, machine)));
 }
 
+int cs_told_camera_network(const struct cs_observed *world, struct cs_ow_ref machine)
+{
+    for (int i = 0; world->cameras_share_networks && i < world->counts[CS_OW_COPY]; i++) {
+        const struct cs_ow_copy *it = &world->copies[i];
+        if (it->camera_network != 0 && it->machine.type == machine.type &&
+            it->machine.index == machine.index) {
+            return it->camera_network - 1;
+        }
+    }
+    return world->camera_network;
+}
+
 bool cs_told_cut_from_cameras(const struct cs_observed *world, struct cs_ow_ref machine)
 {
     return cs_told_any_cut(world) && machine.index >= 0 &&
            cs_told_cut_from_switches(world, cs_told_machine_part(world, machine),
-                                     world->camera_network);
+                                     cs_told_camera_network(world, machine));
 }
 
 bool cs_told_nodes_cut(const struct cs_observed *world, int a, int b)

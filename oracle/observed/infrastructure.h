@@ -162,4 +162,7 @@ bool cs_told_across_sites(const struct cs_observed *world, int a, int b);
 /* Whether a node has ever changed its host. */
 bool cs_told_has_moved(const struct cs_observed *world, int node);
 
+/* The network over which a machine that records reaches cameras; -1: the trace names none. */
+int cs_told_camera_network(const struct cs_observed *world, struct cs_ow_ref machine);
+
 #endif

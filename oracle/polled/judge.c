@@ -171,12 +171,15 @@ static const struct cs_poll_series *series_for(const struct cs_polled_check *che
 {
     const struct cs_record *it = check->expect;
     const bool is_work = cs_same_text(it->to, "working") || cs_same_text(it->to, "not working");
-    if (check->form == TARGET_OUTAGE && cs_is_part(it->subject, CS_PT_GROUP)) {
-        return cs_polls_series(check->polls, it->subject, CS_POLLED_SERVES);
-    }
     if (is_of_downtime(check->form) || (is_of_state(check->form) && is_work)) {
-        return it->object != NULL ? NULL
-                                  : cs_polls_series(check->polls, it->subject, CS_POLLED_WORKS);
+        const struct cs_poll_series *whole = cs_polls_series(check->polls, it->subject,
+                                                             CS_POLLED_SERVES);
+        const bool is_of_role = check->form == TARGET_OUTAGE &&
+                                cs_is_part(it->subject, CS_PT_GROUP);
+        return is_of_role           ? whole
+               : it->object != NULL ? NULL
+               : whole != NULL      ? whole
+                                    : cs_polls_series(check->polls, it->subject, CS_POLLED_WORKS);
     }
     const bool is_placed = it->object != NULL && !cs_is_part(it->object, CS_PT_NODE);
     return (is_of_state(check->form) && !is_placed) || is_of_failovers(check->form)
@@ -273,13 +276,15 @@ static void judge_one(const struct judge *judge, const struct cs_expect_verdict 
 static void accept_miss(const struct cs_polled_judgement *all, struct cs_polled_verdict *miss)
 {
     bool is_missed = false, is_open = false;
-    for (struct cs_polled_verdict *it = all->list; it < all->list + all->count; it++) {
-        if (cs_expect_is_limit_of(cs_expect_form_named(it->expect->what), it->expect,
-                                  miss->expect)) {
-            it->fail_expected = it->verdict == CS_VERDICT_FAIL;
-            is_missed |= it->fail_expected;
-            is_open |= it->verdict == CS_VERDICT_UNDECIDED;
-            miss->is_watched |= it->is_watched;
+    static const enum cs_expect_form forms[] = {TARGET_OUTAGE, TARGET_LOSS};
+    for (size_t k = 0; k < CS_LEN(forms) && !is_missed; k++) {
+        for (struct cs_polled_verdict *it = all->list; it < all->list + all->count; it++) {
+            if (cs_expect_is_limit_of(forms[k], it->expect, miss->expect)) {
+                it->fail_expected = it->verdict == CS_VERDICT_FAIL;
+                is_missed |= it->fail_expected;
+                is_open |= it->verdict == CS_VERDICT_UNDECIDED;
+                miss->is_watched |= it->is_watched;
+            }
         }
     }
     miss->verdict = is_missed ? CS_VERDICT_PASS : is_open ? CS_VERDICT_UNDECIDED : CS_VERDICT_FAIL;

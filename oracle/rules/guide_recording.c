@@ -74,19 +74,34 @@ static void see_cameras(struct cs_case *of, const struct cs_record *record)
 {
     const struct cs_observed *world = of->world;
     struct cs_servers *all = of->memory;
-    if (world->camera_network >= 0 &&
+    if ((world->camera_network >= 0 || world->cameras_share_networks) &&
         (record->kind != CS_KIND_WORK || world->subject.type == CS_OW_CLIENT)) {
         all->dirty = true;
         all->seq = record->seq;
     }
 }
 
-/* Whether nothing is broken that could keep any machine from the network. */
-static bool is_whole(const struct cs_observed *world, int network)
+/* Whether nothing is broken that could keep any machine from its cameras. */
+static bool is_whole(const struct cs_observed *world)
 {
-    struct cs_faults its = {.types = CS_OF(INTERFACE), .thing = {CS_OW_NETWORK, network}};
+    const struct cs_faults its = {.types = CS_OF(INTERFACE) |
+                                           (world->cameras_share_networks ? CS_OF(NETWORK) : 0),
+                                  .thing = {CS_OW_NETWORK, world->camera_network}};
     return !cs_told_any_cut(world) && cs_told_fault(world, its) == NULL &&
            cs_told_fault(world, (struct cs_faults){.what = "PullCable"}) == NULL;
+}
+
+/* Whether the machine's network to the cameras has failed, or a cut link or its cable is between.
+ */
+static bool lacks_cameras(const struct cs_observed *world, struct cs_ow_ref machine)
+{
+    const int network = cs_told_camera_network(world, machine);
+    const struct cs_faults down = {.thing = {CS_OW_NETWORK, network}, .what = "FailNetwork"};
+    const struct cs_faults pulled = {.thing = machine, .what = "PullCable"};
+    return network >= 0 &&
+           (cs_told_fault(world, down) != NULL || cs_told_cut_from_cameras(world, machine) ||
+            (world->cameras_share_networks && machine.type == CS_OW_COMPUTER &&
+             cs_told_fault(world, pulled) != NULL));
 }
 
 static bool runs_somewhere(const struct cs_observed *world, int component)
@@ -105,13 +120,10 @@ static void settle_cameras(struct cs_case *of)
 {
     const struct cs_observed *world = of->world;
     const struct cs_servers *all = of->memory;
-    int network = world->camera_network;
     if (!cs_servers_were_dirty(of)) {
         return;
     }
-    struct cs_faults down = {.thing = {CS_OW_NETWORK, network}, .what = "FailNetwork"};
-    bool failed = cs_told_fault(world, down) != NULL;
-    bool whole = is_whole(world, network);
+    const bool whole = is_whole(world);
     for (int i = 0; i < world->counts[CS_OW_CLIENT]; i++) {
         const struct cs_ow_thing *it = &world->things[CS_OW_CLIENT][i];
         int recorder = cs_recorder_of(world, i);
@@ -119,14 +131,14 @@ static void settle_cameras(struct cs_case *of)
         if (recorder < 0) {
             continue;
         }
-        if (works ? failed || cs_told_cut_from_cameras(world, it->machine)
+        if (works ? !whole && lacks_cameras(world, it->machine)
                   : whole && runs_somewhere(world, recorder) &&
                         !cs_told_cameras_away(world, recorder, it->machine) &&
                         storage_fault(world, recorder) == NULL) {
-            cs_case_broken(of, all->seq, world->now, "%s %s at %s although %s %s", it->name,
+            cs_case_broken(of, all->seq, world->now, "%s %s at %s although %s", it->name,
                            works ? "works" : "does not work", cs_case_clock(of, world->now),
-                           world->networks[network].name,
-                           works ? "does not reach its server" : "and its server work");
+                           works ? "its server does not reach the network of the cameras"
+                                 : "its server and the network of the cameras work");
         } else if (!works && !whole && it->since == world->now) {
             cs_case_kept(of, it->seq);
         }
@@ -256,7 +268,8 @@ const struct cs_rule_code cs_rules_guide_recording[] = {
      .settle = settle_storage},
     {{"GUIDE-P7-CAMERAS", "Recording needs the camera network",
       "GUIDE p.7; xprotect-facts X17, X112 (I); infrastructure F25, F26",
-      "the design has a camera network, and it fails or a link is cut",
+      "the network of the cameras fails, a link is cut or a cable is unplugged; without a camera "
+      "network, each server uses its own",
       "nothing is recorded on a machine that reaches none of its working switches; without such a "
       "fault, every running recording server records if it has its video storage and its cameras "
       "have power",

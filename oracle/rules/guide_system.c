@@ -159,7 +159,8 @@ static bool belongs_to(const struct cs_observed *world, struct cs_ow_ref thing, 
     case CS_OW_COPY: return thing.index == copy;
     case CS_OW_COMPONENT: return thing.index == it->component;
     case CS_OW_INTERFACE:
-        return world->interfaces[thing.index].network == world->camera_network &&
+        return world->interfaces[thing.index].network ==
+                   cs_told_camera_network(world, it->machine) &&
                cs_told_copy_on(
                    it, (struct cs_ow_ref){CS_OW_NODE, world->interfaces[thing.index].node});
     default: return cs_told_copy_on(it, thing);
@@ -172,7 +173,7 @@ static void excuse_near(struct cs_case *of, struct cs_ow_ref thing)
     const struct cs_observed *world = of->world;
     for (int k = thing.type == CS_OW_NETWORK ? of->duty_count - 1 : -1; k >= 0; k--) {
         /* the trace doesn't say by which network an operator reaches the recording servers */
-        if (thing.index == world->camera_network ||
+        if (thing.index == world->camera_network || world->cameras_share_networks ||
             !cs_guide_client(world, of->duties[k].who, CS_OWC_RECORDING)) {
             cs_duty_drop(of, &of->duties[k]);
         }

@@ -404,14 +404,18 @@ static void see_agent(struct cs_case *of, const struct cs_record *record)
 struct dead {
     const char *name;
     uint64_t seq;
-    bool now; /* something was said of it in this instant */
+    bool now;  /* something was said of it in this instant */
+    bool idle; /* its process is in order, but it is blocked or lacks a provider */
 };
 
 static bool resource_dead(const struct cs_observed *world, int resource, struct dead *dead)
 {
     const struct cs_ow_resource *it = &world->resources[resource];
     int owner = it->group < 0 ? -1 : world->groups[it->group].owner;
-    *dead = (struct dead){it->name, it->work_seq, it->dirty};
+    *dead = (struct dead){it->name, it->work_seq, it->dirty,
+                          cs_same_text(it->work_why, "provider") ||
+                              cs_same_text(it->work_why, "blocked") ||
+                              (it->state == CS_OWS_ONLINE && it->state_seq > it->work_seq)};
     return it->group >= 0 && it->work != CS_OWS_WORKING && !cs_same_text(it->work_why, "hung") &&
            /* on a frozen node nothing changes, and nobody can ask */
            (owner < 0 || world->nodes[owner].host != CS_OWS_FROZEN);
@@ -421,7 +425,7 @@ static bool resource_dead(const struct cs_observed *world, int resource, struct 
 static bool computer_dead(const struct cs_observed *world, int computer, struct dead *dead)
 {
     const struct cs_ow_thing *it = &world->things[CS_OW_COMPUTER][computer];
-    *dead = (struct dead){it->name, it->seq, it->since == world->now};
+    *dead = (struct dead){it->name, it->seq, it->since == world->now, false};
     return it->state == CS_OWS_OFF || it->state == CS_OWS_BOOTING;
 }
 
@@ -441,12 +445,12 @@ static void settle_database(struct cs_case *of)
     const struct cs_observed *world = of->world;
     for (int i = 0; i < world->counts[CS_OW_DATABASE]; i++) {
         const struct cs_ow_database *it = &world->databases[i];
-        struct dead dead = {NULL, 0, false};
+        struct dead dead = {NULL, 0, false, false};
         bool said = it->since == world->now;
         if (!instance_dead(world, it->instance, &dead) || (!dead.now && !said)) {
             continue;
         }
-        if (it->state == CS_OWS_DB_ONLINE) {
+        if (it->state == CS_OWS_DB_ONLINE && !(dead.idle && it->is_inaccessible)) {
             cs_case_broken(of, said && it->seq > dead.seq ? it->seq : dead.seq, world->now,
                            "%s is ONLINE at %s although %s does not work", it->name,
                            cs_case_clock(of, world->now), dead.name);
@@ -629,7 +633,7 @@ static void due_redo(struct cs_case *of, const struct cs_duty *duty)
 {
     const struct cs_observed *world = of->world;
     const struct cs_ow_database *it = &world->databases[duty->who];
-    struct dead dead = {NULL, 0, false};
+    struct dead dead = {NULL, 0, false, false};
     const struct cs_ow_node *node = node_of(world, duty->who);
     bool frozen = node != NULL && node->host == CS_OWS_FROZEN;
     if (!frozen && !instance_dead(world, it->instance, &dead)) {
@@ -858,8 +862,11 @@ const struct cs_rule_code cs_rules_sql[] = {
      .see = see_agent},
     {{"SQL-DATABASE", "A database is ONLINE only while its instance works",
       "facts 7.3, xprotect-facts X171, SQLST",
-      "the process or the computer of an instance stops, or is not there",
-      "none of the databases of the instance is ONLINE", "one of them is ONLINE"},
+      "the process or the computer of an instance stops, or is not there; or the instance is "
+      "blocked, or lacks a resource that it depends on",
+      "none of the databases of the instance is ONLINE. While the process runs, they may stay "
+      "ONLINE, but refuse access",
+      "one of them is ONLINE and can be used"},
      .settle = settle_database},
     {{"SQL-O77-AWAY", "Components detect that their database is unavailable",
       "facts O77, 7.4.a, SQL client pages (the connection is broken); xprotect-facts X82; the "

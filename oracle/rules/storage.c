@@ -223,6 +223,57 @@ static void due_no_path(struct cs_case *of, const struct cs_duty *duty)
     }
 }
 
+/* ---- requests that are held ---- */
+
+enum { STUCK, DEADLOCKED };
+
+static void see_held(struct cs_case *of, const struct cs_record *record)
+{
+    const struct cs_observed *world = of->world;
+    if (record->kind == CS_KIND_STATE) {
+        if (world->subject.type == CS_OW_RESOURCE && world->to != CS_OWS_ONLINE) {
+            cs_duty_drop(of, cs_duty_find(of, world->subject.index, STUCK));
+            cs_duty_kept(of, cs_duty_find(of, world->subject.index, DEADLOCKED));
+        }
+        return;
+    }
+    const int resources = only_paths_fail(world) ? world->counts[CS_OW_RESOURCE] : 0;
+    for (int i = 0; i < resources; i++) {
+        const struct cs_ow_resource *it = &world->resources[i];
+        if (it->disk < 0 || !cs_told_looked_after(world, i) ||
+            paths_to(world, it->disk, world->groups[it->group].owner).work > 0) {
+            continue;
+        }
+        const cs_time waits[] = {
+            [STUCK] = 15 * CS_SECOND,
+            [DEADLOCKED] = CS_MS * (cs_told_poll(world, i, CS_OWP_IsAlivePollInterval) +
+                                    cs_told_prop(world, &it->props, CS_OWP_DeadlockTimeout))};
+        for (int whom = STUCK; whom <= DEADLOCKED; whom++) {
+            if (waits[whom] < until_failed(world, it->disk)) {
+                cs_duty_open(of, (struct cs_duty){.who = i,
+                                                  .whom = whom,
+                                                  .since = record->t_us,
+                                                  .seq = record->seq,
+                                                  .due = record->t_us + waits[whom],
+                                                  .fragile = true});
+            }
+        }
+    }
+}
+
+static void due_held(struct cs_case *of, const struct cs_duty *duty)
+{
+    const struct cs_ow_resource *it = &of->world->resources[duty->who];
+    if (duty->whom == STUCK && it->work != CS_OWS_WORKING) {
+        cs_case_kept(of, duty->seq);
+    } else if (cs_told_looked_after(of->world, duty->who)) {
+        cs_case_broken(of, duty->seq, duty->due,
+                       "%s still %s at %s, although its requests have been held since %s", it->name,
+                       duty->whom == STUCK ? "works" : "is Online", cs_case_clock(of, duty->due),
+                       cs_case_clock(of, duty->since));
+    }
+}
+
 /* ---- the mirror ---- */
 
 /* Whether the present record begins or ends a time in which no array serves. */
@@ -445,6 +496,17 @@ const struct cs_rule_code cs_rules_storage[] = {
      .wakes = CS_NO_STATE,
      .see = see_no_path,
      .due = due_no_path},
+    {{"WSFC-4.2.b", "Held requests stop a disk, and in the end its monitor",
+      "facts 4.2.b (I), 4.2.h, 5.6.a",
+      "the owner of a disk has no path left to the storage, with no other fault, and holds its "
+      "requests",
+      "after 15 s the disk doesn't work. After IsAlivePollInterval and DeadlockTimeout it is no "
+      "longer Online",
+      "the disk still works, or is still Online"},
+     .kinds = CS_SEES(FAULT) | CS_SEES(STATE),
+     .wakes = CS_NO_STATE,
+     .see = see_held,
+     .due = due_held},
     {{"INFRA-MIRROR-PAUSE", "A short pause of the mirror fails no disk",
       "infrastructure F31 (I), facts 4.2",
       "a mirror pauses or no array of it serves, a disk is Online, and nothing else is broken but "

@@ -172,12 +172,4 @@ void cs_select_cautions(struct cs_assessment_summary *summary)
     select_warnings(summary);
     summary->operators = summary->assessment->operators == NULL ? say_lost_operators(summary)
                                                                 : say_operators(summary);
-    const struct cs_premise_case *it = summary->assessment->cameras;
-    if (it != NULL && it->is_lost) {
-        summary->operators = cs_join(summary->words, summary->operators, " ",
-                                     CS_SAID(summary->words, CS_T_ASSESS_CAMERAS_MISS,
-                                             {"network", it->place},
-                                             {"name", summary->subjects[it->subject].in_text},
-                                             {"target", cs_say_goal(summary->words, it->goal)}));
-    }
 }

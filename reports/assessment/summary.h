@@ -95,7 +95,7 @@ struct cs_assessment_summary {
     size_t focus; /* the subject that is nearest to its limit with the changes, or beyond it */
     const char *remaining;  /* what keeps targets out of reach, or the causes; may be NULL */
     const char *robustness; /* may be NULL */
-    const char *operators;  /* that their place, or the cameras', decides; may be NULL */
+    const char *operators;  /* that their place decides; may be NULL */
     const char *basis;
 };
 

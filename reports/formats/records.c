@@ -60,6 +60,10 @@ static void put_case(struct cs_junit *junit, const struct cs_report *report,
         .message = found->sentence == NULL ? "" : found->sentence};
     if (found->verdict == CS_VERDICT_NOT_EXERCISED) {
         test.outcome = CS_JUNIT_SKIPPED;
+    } else if (found->verdict == CS_VERDICT_PASS && found->sentence != NULL) {
+        cs_text_puts(&text, "Accepted: ");
+        cs_markup(&text, found->sentence);
+        test.output = cs_text_keep(arena, &text);
     } else if (found->verdict != CS_VERDICT_PASS) {
         cs_markup(&text, found->sentence); /* GitLab shows only the text, not the message */
         cs_text_puts(&text, found->sentence == NULL ? "" : "\n");
@@ -80,9 +84,10 @@ bool cs_format_junit(const struct cs_report *report, const struct cs_report_tool
     (void)why;
     for (size_t i = 0; i < judgement->expectation_count; i++) {
         const struct cs_expect_verdict *one = &judgement->expectations[i];
-        put_case(
-            &junit, report,
-            &(struct verdict){"expectations", one->id, one->expected, one->verdict, one->sentence});
+        put_case(&junit, report,
+                 &(struct verdict){"expectations", one->id, one->expected,
+                                   one->fail_expected ? CS_VERDICT_PASS : one->verdict,
+                                   one->sentence});
     }
     for (size_t i = 0; i < judgement->no_effect_count; i++) {
         const struct cs_no_effect_finding *finding = &judgement->no_effects[i];

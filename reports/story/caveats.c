@@ -102,31 +102,29 @@ static bool is_recording_at(const struct cs_outages *outages, cs_time at)
     return false;
 }
 
-/* Unless the design names the network of the cameras, recording goes on without any. */
+/* With a camera network, recording goes on without the network of the clients. */
 static void add_camera_network(const struct cs_story *story, const struct cs_outages *outages,
                                struct cs_notices *found)
 {
     struct cs_few_names names = {0};
     const struct cs_record *first = NULL;
     const struct cs_record *cameras = cs_next_link(story, NULL, story->cluster, "cameras-on", NULL);
-    for (const struct cs_record *at = story->begin; at < story->end; at++) {
+    for (const struct cs_record *at = story->begin; cameras != NULL && at < story->end; at++) {
         if (at->kind != CS_KIND_FAULT || !cs_is_verb(at->what, CS_V_FAIL_NETWORK)) {
             continue;
         }
         const struct cs_told *network = cs_story_entity(story, at->subject);
         if (network != NULL && network->number == ROLE_CLUSTER_AND_CLIENT &&
-            (cameras == NULL || strcmp(cameras->object, at->subject) != 0) &&
-            is_recording_at(outages, at->t_us)) {
+            strcmp(cameras->object, at->subject) != 0 && is_recording_at(outages, at->t_us)) {
             cs_few_names_add(&names, network->name);
             first = first == NULL ? at : first;
         }
     }
     if (first != NULL) {
         add_caveat(story, found, CS_NOTICE_ASSUMED,
-                   CS_FILLED(story->arena, story->language,
-                             cameras == NULL ? CS_T_CAVEAT_CAMERAS : CS_T_CAVEAT_CAMERA_NETWORK,
+                   CS_FILLED(story->arena, story->language, CS_T_CAVEAT_CAMERA_NETWORK,
                              {"names", cs_few_names_text(story, &names, ", ")},
-                             {"cameras", cameras == NULL ? "" : cs_story_name(cameras->object)}),
+                             {"cameras", cs_story_name(cameras->object)}),
                    first);
     }
 }
@@ -193,48 +191,11 @@ static void add_retry_period(const struct cs_story *story, const struct cs_outag
     }
 }
 
-/* Whether a recording server runs on the computer. */
-static bool records(const struct cs_story *story, const struct cs_outages *outages,
-                    const char *computer)
-{
-    for (size_t i = 0; i < outages->count; i++) {
-        const struct cs_served *served = &outages->served[i];
-        const struct cs_record *seen = cs_is_client(served, CS_CLIENT_RECORDING)
-                                           ? cs_next_link(story, NULL, served->told->id, "seen-by",
-                                                          NULL)
-                                           : NULL;
-        if (seen != NULL &&
-            cs_story_entity(story, cs_arena_printf(story->arena, "%s on %s", seen->object,
-                                                   cs_story_name(computer))) != NULL) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* The same for the cable of a recording server. */
-static void add_camera_cable(const struct cs_story *story, const struct cs_outages *outages,
-                             struct cs_notices *found)
-{
-    for (const struct cs_record *at = story->begin; at < story->end; at++) {
-        if (at->kind == CS_KIND_FAULT && cs_is_verb(at->what, CS_V_PULL_CABLE) &&
-            cs_is_part(at->subject, CS_PT_COMPUTER) && records(story, outages, at->subject) &&
-            cs_next_link(story, NULL, story->cluster, "cameras-on", NULL) == NULL) {
-            add_caveat(story, found, CS_NOTICE_ASSUMED,
-                       CS_FILLED(story->arena, story->language, CS_T_CAVEAT_CAMERA_CABLE,
-                                 {"name", cs_story_name(at->subject)}),
-                       at);
-            return;
-        }
-    }
-}
-
 struct cs_notices *cs_caveats_find(const struct cs_story *story, const struct cs_outages *outages)
 {
     struct cs_notices *found = CS_NEW(story->arena, struct cs_notices);
     found->list = CS_NEW_ARRAY(story->arena, struct cs_notice, MOST_CAVEATS);
     add_camera_network(story, outages, found);
-    add_camera_cable(story, outages, found);
     add_camera_link(story, outages, found);
     add_retry_period(story, outages, found);
     add_auxiliary(story, outages, found);

@@ -137,6 +137,10 @@ static void junit_case(struct cs_junit *junit, const struct cs_suite *suite,
         cs_markup_printed(&output, cs_suite_title(test) == NULL ? "" : test->title);
         each_expected(&output, test, "\n", cs_markup_printed);
     }
+    for (size_t i = 0; i < test->n_accepted; i++) {
+        cs_text_puts(&output, output.length > 0 ? "\nAccepted miss: " : "Accepted miss: ");
+        cs_markup_printed(&output, test->accepted[i]);
+    }
     one.message = message.bytes;
     one.text = text.bytes;
     one.output = output.bytes;

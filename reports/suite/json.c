@@ -118,6 +118,9 @@ void cs_suite_case_json(struct cs_text *out, const struct cs_suite_case *test)
     }
     put_member(out, "golden", cs_golden_state_text(test->golden));
     put_problems(out, test);
+    if (test->n_accepted > 0) {
+        put_strings(out, "accepted_misses", test->accepted, test->n_accepted);
+    }
     if (test->n_warnings > 0) {
         put_strings(out, "warnings", test->warnings, test->n_warnings);
     }

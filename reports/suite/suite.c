@@ -323,10 +323,12 @@ void cs_suite_notes(const struct cs_suite *suite, bool important, struct cs_text
     }
     note(out, count_unasked(suite), "test case sets no expectations",
          "test cases set no expectations");
-    size_t untested = 0;
+    size_t untested = 0, accepting = 0;
     for (size_t i = 0; i < suite->count; i++) {
         untested += suite->cases[i].untested > 0;
+        accepting += suite->cases[i].n_accepted > 0;
     }
+    note(out, accepting, "test case accepts a missed target", "test cases accept missed targets");
     note(out, untested, "test case leaves a target untested", "test cases leave targets untested");
     note(out, golden[CS_GOLDEN_CREATED], "golden file created", "golden files created");
     note(out, golden[CS_GOLDEN_UPDATED], "golden file updated", "golden files updated");

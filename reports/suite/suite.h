@@ -95,6 +95,8 @@ struct cs_suite_case {
     uint64_t bytes_digest, story_digest;
     size_t expectations, rules; /* how many were met, and passed */
     size_t untested;            /* targets without their failure, beside what was tested */
+    const char **accepted;      /* misses of targets that the scenario accepts, as sentences */
+    size_t n_accepted;
     const struct cs_case_target {
         const char *text; /* what it asks for, as a clause, with the file of its design */
         bool is_tested;

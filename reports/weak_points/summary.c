@@ -127,8 +127,10 @@ static bool is_miss(const struct cs_weak_finding *finding)
 
 bool cs_weak_stops_recording(const struct cs_weak_finding *finding)
 {
-    /* That a site without power records nothing is news only as its main outage. */
-    const size_t count = strcmp(finding->cause, "site-power") == 0 ? 1 : finding->n_outages;
+    /* That nothing is recorded without power or network is news only as the main outage. */
+    const bool is_plain = strcmp(finding->cause, "site-power") == 0 ||
+                          strcmp(finding->cause, "shared-network") == 0;
+    const size_t count = is_plain ? 1 : finding->n_outages;
     bool stops = false;
     for (const struct cs_weak_outage *it = finding->outages; it < finding->outages + count; it++) {
         stops = stops || (it->service->rank == CS_SERVICE_RECORDING && it->lasts);

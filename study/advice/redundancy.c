@@ -1,4 +1,5 @@
 /* Candidates about storage, backups, networks and domain controllers. */
+#include <inttypes.h>
 #include <string.h>
 
 #include "models/sql/data_places.h"
@@ -31,12 +32,12 @@ static bool uses_storage(const struct cs_design *design)
     return design->n_disks > 0 || design->infrastructure.hypervisor.shared_datastore;
 }
 
-/* A design uses all its paths, unless it has turned MPIO off. */
+/* Further paths are used through MPIO. */
 static bool include_mpio(const struct cs_evidence *e, struct cs_candidate *c)
 {
     c->includes = e->scenario->design->multipath == CS_MULTIPATH_NONE ? cs_remedies[CS_R_MPIO].id
                                                                       : NULL;
-    return c->includes == NULL || cs_propose_mpio(e, 0, c);
+    return e->scenario->design->multipath == CS_MULTIPATH_MPIO || cs_propose_mpio(e, 0, c);
 }
 
 /* `place`: of the network. */
@@ -80,6 +81,17 @@ bool cs_propose_mpio(const struct cs_evidence *e, int place, struct cs_candidate
         return false;
     }
     cs_candidate_set(e->arena, c, "true", "Storage.MPIO");
+    /* MPIO ignores MaxRequestHoldTime (facts 4.2.d), so a hold that was raised moves. */
+    const struct cs_design *design = e->scenario->design;
+    const int64_t hold = design->props[CS_P_MAX_REQUEST_HOLD_TIME].value;
+    if (hold > cs_props[CS_P_MAX_REQUEST_HOLD_TIME].defaults[design->windows] &&
+        hold > design->props[CS_P_PDO_REMOVE_PERIOD].value) {
+        const char *value = cs_arena_printf(e->arena, "%" PRId64, hold);
+        cs_candidate_set(e->arena, c, value, "Cluster.PDORemovePeriod");
+        cs_candidate_set(e->arena, c, "null", "Cluster.MaxRequestHoldTime");
+        c->words.where = CS_FILLED(e->arena, cs_advice_language(), CS_T_ADVICE_MPIO_HOLD,
+                                   {"value", value});
+    }
     return true;
 }
 

@@ -240,7 +240,7 @@ static const struct route {
 static void raise_thresholds(const struct cs_evidence *e, cs_time wait, struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
-    int64_t same_subnet = 0; /* Windows refuses a SameSubnetThreshold above CrossSubnetThreshold. */
+    int64_t same_subnet = 0; /* CrossSubnetThreshold should be no lower than SameSubnetThreshold. */
     for (const struct route *it = routes; it < routes + CS_LEN(routes); it++) {
         const bool applies = cs_property_applies(design, it->threshold);
         const cs_time delay = design->props[it->delay].value * 1000;

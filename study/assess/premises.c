@@ -1,7 +1,6 @@
 /* Simulates the recommended design with what its file leaves open. */
 #include "study/assess/premises.h"
 
-#include "campaign/measure.h"
 #include "models/design/workstations.h"
 #include "study/assess/progress.h"
 #include "study/control_room.h"
@@ -37,20 +36,6 @@ static void weigh(const struct cs_search *search, cs_upgrade_set set, struct cs_
     }
 }
 
-/* That of the first recording server with a target, if the cameras have none; else CS_NONE. */
-static int recorders_network(const struct cs_search *search)
-{
-    const struct cs_goals *goals = &search->evaluator->goals;
-    for (size_t s = 0; goals->count > 0 && s < goals->n_subjects; s++) {
-        const char *service = goals->subjects[s].services[0];
-        const int computer = cs_computer_of_service(search->design, service);
-        if (computer != CS_NONE && cs_lacks_camera_network(search->design, service)) {
-            return search->design->computers[computer].network;
-        }
-    }
-    return CS_NONE;
-}
-
 void cs_premises_try(const struct cs_search *search, cs_upgrade_set set,
                      struct cs_assessment *assessment)
 {
@@ -62,11 +47,5 @@ void cs_premises_try(const struct cs_search *search, cs_upgrade_set set,
                                                          design->computers[open.computer].name),
                                          place};
         weigh(search, set, change, &assessment->operators);
-    }
-    const int network = recorders_network(search);
-    if (network != CS_NONE) {
-        weigh(search, set,
-              (struct cs_change){"XProtect.CameraNetwork", design->networks[network].name},
-              &assessment->cameras);
     }
 }

@@ -5,8 +5,7 @@
 #include "study/assess/search.h"
 
 /* If the servers are in several rooms or sites and the operators' computer is in none, tries it in
- * each with the recommended `set`, and sets `operators`. Likewise for `cameras`, on the
- * network of the recording servers. */
+ * each with the recommended `set`, and sets `operators`. */
 void cs_premises_try(const struct cs_search *search, cs_upgrade_set set,
                      struct cs_assessment *assessment);
 

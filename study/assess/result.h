@@ -144,7 +144,6 @@ struct cs_assessment {
     const struct cs_doubt_case *doubts;
     size_t n_doubts;
     const struct cs_premise_case *operators; /* NULL: their place is known, or decides nothing */
-    const struct cs_premise_case *cameras;   /* the same */
     const char *backup_premise;    /* a sentence: what a met target assumes about backups; NULL */
     const struct cs_price *budget; /* NULL: there is none */
     /* If the budget limits the answer: what the next money buys, and the answer without a limit. */

@@ -55,7 +55,6 @@ struct mark {
     bool takes_control_room;
     bool is_common_cause; /* `outage.missed` then says that it exceeds the limit */
     bool loses_recordings;
-    bool is_vacuous; /* the design leaves out the part by which it would do harm */
     const struct cs_weak_failure *failure; /* in the table, like `source`; NULL */
     const struct cs_weak_outage *source;
     double of_others; /* the part of `per_year` that spares the subject's worst server */
@@ -88,7 +87,7 @@ static void sort(struct mark *marks, size_t count)
 static void add_mark(struct cs_single_standing *standing, const struct mark *mark, cs_time limit,
                      bool is_close)
 {
-    if (standing->result == CS_TARGET_NONE && !mark->is_vacuous) {
+    if (standing->result == CS_TARGET_NONE) {
         const bool is_forced = cs_has_task(mark->outage.tasks, CS_TASK_FORCE_FAILOVER) &&
                                mark->outage.at_most < CS_TIME_MAX && !mark->takes_control_room;
         *standing = (struct cs_single_standing){
@@ -313,10 +312,6 @@ static size_t mark_outages(const struct cs_weak_search *search, const struct cs_
             marks[count].takes_control_room |= cs_has_other_control_room(
                 search->scenario->design, subject->services[s], failure->lost_domain);
         }
-        marks[count].is_vacuous = marks[count].type == CS_AFTER_NETWORK &&
-                                  marks[count].outage.longest == 0 &&
-                                  cs_lacks_camera_network(search->scenario->design,
-                                                          subject->services[0]);
         count += failure->stands_for > 0 && (goal->types >> marks[count].type & 1) != 0 &&
                  (failure->planned || failure->after != CS_AFTER_MAINTENANCE);
     }
@@ -444,7 +439,7 @@ static void stand_in_backups(struct cs_arena *arena, const struct cs_goals *goal
                              const struct cs_scenario *scenario, struct cs_judged judged)
 {
     const struct cs_design *design = scenario->design;
-    const struct cs_catalogue *catalogue = cs_catalogue_of(arena, design);
+    const struct cs_catalogue *catalogue = cs_possible_failures_of(arena, design);
     struct mark *marks = CS_NEW_ARRAY(arena, struct mark, catalogue->count + 1);
     for (size_t g = 0; g < goals->count; g++) {
         if (goals->tests[g] != CS_TEST_BACKUPS) {

@@ -371,7 +371,9 @@ static void link_repairs(const struct maker *m)
                 failure->repaired_as = hazard;
             }
         }
-        frees_space = frees_space == NULL && hazard->kind == CS_HZ_LOG_FULL ? hazard : frees_space;
+        if (hazard->kind == CS_HZ_LOG_FULL && (frees_space == NULL || frees_space->is_ruled_out)) {
+            frees_space = hazard;
+        }
     }
     for (size_t i = 0; i < m->catalogue->count; i++) {
         struct cs_failure *it = &m->catalogue->list[i];
@@ -472,4 +474,21 @@ const struct cs_catalogue *cs_catalogue_of(struct cs_arena *arena, const struct 
     }
     catalogue->left_out = cs_left_out_of(arena, design, &catalogue->n_left_out);
     return catalogue;
+}
+
+const struct cs_catalogue *cs_possible_failures_of(struct cs_arena *arena,
+                                                   const struct cs_design *design)
+{
+    struct cs_catalogue *possible = CS_COPY_ARRAY(arena, cs_catalogue_of(arena, design), 1);
+    const size_t count = possible->count;
+    possible->count = 0;
+    for (size_t i = 0; i < count; i++) {
+        const struct cs_failure it = possible->list[i];
+        if (cs_failure_is_unrated(&it) && it.repaired_as != NULL && it.repaired_as->is_ruled_out) {
+            possible->n_failures--;
+        } else {
+            possible->list[possible->count++] = it;
+        }
+    }
+    return possible;
 }

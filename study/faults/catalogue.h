@@ -48,6 +48,10 @@ struct cs_catalogue {
  * rate belongs to exactly one failure. Everything is the arena's or the design's. */
 const struct cs_catalogue *cs_catalogue_of(struct cs_arena *arena, const struct cs_design *design);
 
+/* The same without the failures that the design rules out with "never". */
+const struct cs_catalogue *cs_possible_failures_of(struct cs_arena *arena,
+                                                   const struct cs_design *design);
+
 /* A copy whose databases meet that fate when it is repaired. */
 static inline struct cs_failure cs_with_fate(const struct cs_failure *failure,
                                              enum cs_data_fate fate)

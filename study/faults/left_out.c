@@ -38,8 +38,6 @@ const char *const *cs_left_out_of(struct cs_arena *arena, const struct cs_design
         {design->unknown[CS_UNKNOWN_BACKUPS] && design->sql.n_databases > 0,
          "backups (unknown: results assume none)"},
         {has.unplaced_backups, "loss of the backups (place not described: assumed to survive)"},
-        {has.recorders && !design->xprotect.has_camera_network,
-         "the cameras' network (assumed to be separate, and never to fail)"},
         {!has.domain_controller, "domain controller failures"},
         {!has.dns_server, "DNS server failures"},
         {design->infrastructure.n_domains == 0, "loss of a room or host (the design names none)"},

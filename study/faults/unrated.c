@@ -24,7 +24,7 @@ void cs_sizing_add_left_out(struct cs_arena *arena, const struct cs_design *desi
                             struct cs_sizing *sizing)
 {
     struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
-    const struct cs_catalogue *catalogue = cs_catalogue_of(scratch, design);
+    const struct cs_catalogue *catalogue = cs_possible_failures_of(scratch, design);
     sizing->unrated = CS_NEW_ARRAY(arena, struct cs_sizing_unrated, catalogue->count + 1);
     sizing->n_unrated = 0;
     for (size_t i = 0; i < catalogue->count; i++) {

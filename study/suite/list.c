@@ -44,9 +44,19 @@ static bool has_standby(const struct cs_design *design, bool is_hot)
     return false;
 }
 
+static bool limits_server_loss(const struct cs_service_target *target)
+{
+    return target != NULL && cs_outage_limit(target, CS_AFTER_NODE) > 0;
+}
+
 /* The first recording server without a standby whose outage a target limits; CS_NONE. */
 static int lone_recorder(struct cs_arena *arena, const struct cs_design *design)
 {
+    const struct cs_service_target *video = NULL; /* it holds for every camera */
+    for (int i = 0; i < design->n_targets; i++) {
+        const struct cs_service_target *it = &design->targets[i];
+        video = cs_client_of(it->subject) == CS_CLIENT_VIDEO && limits_server_loss(it) ? it : video;
+    }
     for (int c = 0; c < design->n_components; c++) {
         const struct cs_component *it = &design->components[c];
         if (it->type != CS_C_RECORDING_SERVER || it->computer == CS_NONE ||
@@ -56,7 +66,7 @@ static int lone_recorder(struct cs_arena *arena, const struct cs_design *design)
         const struct cs_service_target *target = cs_target_of(
             design, cs_arena_printf(arena, "client/%s, %s",
                                     cs_client_types[CS_CLIENT_RECORDING].name, it->name));
-        if (target != NULL && cs_outage_limit(target, CS_AFTER_NODE) > 0) {
+        if (limits_server_loss(target) || limits_server_loss(video)) {
             return c;
         }
     }

@@ -72,7 +72,10 @@ Test(architect, both_switches_at_once_miss_no_limit_for_single_failures)
     expect_status(INIT "--template sql --switches 2 --target 'SQL Server=network 5m'", 0);
     expect_has(SINGLE, 0, "Network failure (Public, all switches at once)");
     expect_has(ASSESS, 0, "the limit for Role SQL Server is exceeded once in");
-    expect_has(ASSESS "--set Failures.NetworkFailure.Every=never", 0, "gives it no rate");
+    expect_has(ASSESS "--set Failures.Defaults=false --set Failures.SystemCrash.Every=1y", 0,
+               "gives it no rate");
+    expect_lacks(ASSESS "--set Failures.NetworkFailure.Every=never", 0, "meets its target",
+                 "redundant parts");
     expect_lacks(RUN "--fault 'FailNetwork Public' --runs 1", 1, "common cause", "single point");
     expect_has(INIT "--template sql --target 'SQL Server=network 5m'; " SINGLE, 1,
                "Network failure (Public)");
@@ -259,8 +262,8 @@ Test(architect, the_repair_of_a_lost_volume_includes_the_restore_in_a_run)
 Test(architect, a_stall_of_minutes_gets_its_timeout)
 {
     expect_has(WITH_MPIO "@ run d.json --width 900 --fault FailStorage "
-                         "--fault 'RepairStorage after 6m'",
-               0, "Recommendation: Raise PDORemovePeriod from 20 to 450");
+                         "--fault 'RepairStorage after 4m'",
+               0, "Recommendation: Raise PDORemovePeriod from 20 to 300");
 }
 
 Test(architect, a_stall_that_is_named_by_its_process_ends_in_a_run)

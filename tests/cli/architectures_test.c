@@ -74,7 +74,7 @@ Test(architectures, a_third_node_is_bought_with_its_edition_where_failures_overl
         "--set 'Failures.ServerHardware={Every:exponential(3y),Repair:14d}' --json | jq -c "
         "'.architectures.ways[] | select(.present) | [.targets[0].result, .edition, "
         "([.purchases[], .improvements[] | .id | select(startswith(\"sql\"))])]'",
-        0, "[\"met\",\"Enterprise\",[\"sql-licence:Enterprise\"]]\n");
+        0, "[\"undecided\",\"Enterprise\",[\"sql-licence:Enterprise\"]]\n");
 }
 
 #define GROUP "@ init design d.json --template xprotect --sql availability-group "

@@ -56,14 +56,14 @@ Test(database_targets, the_listener_and_tempdb_count)
               1, "5m\n5m\n5m\n");
 }
 
-Test(database_targets, a_new_scenario_expects_the_database_apart_from_its_group)
+Test(database_targets, an_expectation_about_a_role_counts_its_databases)
 {
     expect_is(
         SLOW
         "@ init scenario s.json --design o.json >o; cp d.json o.json; @ run s.json --runs 1 >o; "
         "echo $?; "
         "jq '.expect |= map(select(.group))' s.json >g.json; @ run g.json --runs 1 >o; echo $?",
-        0, "1\n0\n");
+        0, "1\n1\n");
 }
 
 Test(database_targets, xprotect_does_not_hide_other_databases_and_roles)

@@ -263,7 +263,7 @@ Test(faults, that_are_left_out_are_named_by_each_result)
          "\nNot simulated: domain controller failures; DNS server failures;"},
         {"@ faults " TWO_NODES " --json", "\"notSimulated\":[\"domain controller failures\","},
         {"@ run " DESIGN " --fault 'PullCable REC2 Public' --runs 1 --width 400",
-         "network of their own.\nAt risk: REC2 has lost the Management Server"},
+         "\nAt risk: REC2 has lost the Management Server"},
         {"@ campaign " TWO_NODES " --years 2 --width 400", "failures without a rate are not incl"},
         {"@ campaign " TWO_NODES " --years 2 --details --width 400",
          "which have no rate:\n  Failure "},

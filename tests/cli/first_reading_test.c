@@ -271,12 +271,10 @@ Test(first_reading, each_of_several_designs_has_a_verdict_on_all_its_targets)
 
 Test(first_reading, a_campaign_recommends_no_purchase_against_overlaps_alone)
 {
-    expect_is(
-        ROOMS
-        "@ campaign d.json --years 2000 --report r.md" WIDE " >s; "
-        "grep -c '1 of 2 targets missed, and 1 more only when several parts fail together' s; "
-        "grep -c 'failover recording server' r.md",
-        1, "1\n0\n");
+    expect_is(ROOMS "@ campaign d.json --years 2000 --report r.md" WIDE " >s; "
+                    "grep -c '1 of 2 targets missed\\.' s; "
+                    "grep -c 'failover recording server' r.md",
+              1, "1\n0\n");
 }
 
 Test(first_reading, changes_get_no_credit_for_what_was_met_before)

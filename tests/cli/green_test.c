@@ -167,11 +167,12 @@ Test(green, campaigns_and_comparisons_can_require_targets)
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
         expect_status(formatted("@ %s " YEARS "--target R=90%%", commands[i]), 0);
         expect_has(formatted("@ %s " YEARS "--target R=99.9999%% 2>&1", commands[i]), 1,
-                   "is missed");
-        expect_status(formatted("@ %s plan.json --years 200 --target R=99.9999%%", commands[i]), 0);
-        expect_has(formatted("@ %s " YEARS "--target R=99.97%% 2>&1", commands[i]), 4, "is un");
+                   i == 0 ? "misses its target" : "is missed");
+        expect_status(formatted("@ %s plan.json --years 200 --target R=99.9999%%", commands[i]),
+                      i == 0 ? 1 : 0);
+        expect_status(formatted("@ %s " YEARS "--target R=99.988%%", commands[i]), 4);
         expect_has(formatted("@ %s " YEARS "--target R=90%% --target R=1s 2>&1", commands[i]), 1,
-                   "outage target of R");
+                   i == 0 ? "longer than the target of 1 s" : "outage target of R");
         expect_status(formatted("@ %s " YEARS "--target R=300d", commands[i]), 0);
         expect_has(formatted("@ %s " YEARS "2>&1", commands[i]), 2, "has no target");
     }

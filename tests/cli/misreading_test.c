@@ -236,21 +236,20 @@ Test(misreading, a_comparison_names_settings_without_paths_and_has_one_list_of_o
         0, "RestartDelay (App Service)\nPlanned cluster update\n");
 }
 
-Test(misreading, without_a_camera_network_no_network_failure_tests_recording)
+Test(misreading, without_a_camera_network_recording_needs_that_of_its_server)
 {
     expect_is(INIT "--target 'Recording=network 5m' >o; "
                    "for set in OperatorReaction=5m XProtect.CameraNetwork=Public; do "
                    "for command in 'weak-points --single-only' 'campaign --years 100'; do "
                    "@ $command d.json --set $set --require-targets >o 2>&1; echo $?; done; done",
-              0, "4\n4\n1\n1\n");
+              0, "1\n1\n1\n1\n");
 }
 
-Test(misreading, an_assessment_names_the_cameras_network_only_if_it_decides)
+Test(misreading, an_assessment_of_recording_counts_the_network_of_the_servers)
 {
-    expect_is(INIT "--recording-servers 2 --standby-pool 2 >o; for share in 99.995 99.9; do "
-                   "@ assess d.json --years 500 --target Recording=$share% --report r.md " FIND
-                   "'On network Public' | wc -l; done",
-              0, "1\n0\n");
+    expect_has(INIT "--recording-servers 2 --standby-pool 2 >o; @ assess d.json --years 100 "
+                    "--target Recording=99.995% --json | jq -c .after.changes",
+               0, "switch:Public");
 }
 
 #define LONG_REPAIR "--fault FailStorage --fault 'RepairStorage after 3h' "
@@ -296,14 +295,12 @@ Test(misreading, failures_that_lose_no_data_meet_a_limit_for_their_type)
 
 Test(misreading, a_rare_overlap_neither_leads_a_campaign_nor_levels_a_comparison)
 {
-    expect_is(
-        INIT
-        "--sql availability-group --target 'Log in=99%;Log in=server 5m' >o; "
-        "@ init design e.json --nodes N1 --target 'Log in=99%;Log in=server 5m' >o; "
-        "{ @ campaign d.json --years 3000 --width 900; "
-        "@ compare e.json d.json --years 3000 --width 900; } | "
-        "grep -o -e '^Log-in meets' -e 'but only when' -e 'B meets a target for log-in unless'",
-        0, "Log-in meets\nbut only when\nB meets a target for log-in unless\n");
+    expect_is(INIT "--sql availability-group --target 'Log in=99%;Log in=server 5m' >o; "
+                   "@ init design e.json --nodes N1 --target 'Log in=99%;Log in=server 5m' >o; "
+                   "{ @ campaign d.json --years 3000 --width 900; "
+                   "@ compare e.json d.json --years 3000 --width 900; } | "
+                   "grep -o -e '^Log-in meets' -e '^Rarer events' -e 'Choose design B'",
+              0, "Log-in meets\nRarer events\nChoose design B\n");
 }
 
 Test(misreading, a_guessed_place_is_neither_a_fact_nor_a_flaw)
@@ -336,13 +333,13 @@ Test(misreading, a_further_limit_keeps_a_short_target)
 
 Test(misreading, a_target_for_one_recorder_does_not_vanish)
 {
-    expect_is(
-        INIT
-        "--target 'Recording on REC1=room 1m' --target 'Recording=room 15m' " DARK ">o; "
-        "jq -c '.Targets | keys_unsorted' d.json; @ check d.json 2>&1 | grep -c replaces; "
-        "jq '.Targets |= (to_entries | reverse | from_entries)' d.json >e.json; "
-        "@ check e.json --width 200 2>&1 | grep -c 'replaces the target for \"Recording on REC1\"'",
-        0, "[\"Recording\",\"Live and playback\",\"Recording on REC1\"]\n0\n1\n");
+    expect_is(INIT "--target 'Recording on REC1=room 1m' --target 'Recording=room 15m' " DARK ">o; "
+                   "jq '.Targets |= (to_entries | reverse | from_entries)' d.json >e.json; "
+                   "for d in d e; do @ run $d.json --fault 'PowerLoss REC1' --runs 1 --quiet "
+                   "--trace - | jq -c "
+                   "'select(.kind == \"expect\" and (.subject | test(\"REC\"))) | .value' | sort "
+                   "-un | head -1; done",
+              0, "60000000\n60000000\n");
 }
 
 Test(misreading, nodes_that_leave_together_share_a_step)

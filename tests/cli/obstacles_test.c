@@ -169,8 +169,10 @@ Test(caveats, name_the_agent_and_the_camera_network)
 {
     expect_found(GUIDE "--fault 'HangService SQL Server Agent'", "", "Agent still does not work");
     expect_found(GUIDE "--fault 'KillService SQL Server Agent'", "", "Agent did not work for");
-    expect_found(GUIDE "--fault 'FailNetwork Public'", "shared-network ",
-                 "only if the cameras do not use network Public");
+    expect_found(GUIDE
+                 "--fault 'FailNetwork Public' --set 'Networks[+]={Name:Cameras,Interfaces:[]}' "
+                 "--set XProtect.CameraNetwork=Cameras",
+                 "shared-network ", "the cameras use network Cameras");
 }
 
 Test(caveats, count_missing_and_restored_cameras)

@@ -13,8 +13,8 @@ Test(one_answer, only_single_failures_rank_designs_by_a_limit)
     /* By chance, only the availability group meets an overlap in these years. */
     expect_is(WAYS "@ compare w/availability-group.json w/failover-pair.json --years 2000 --width "
                    "300 | grep -o "
-                   "-e 'together.* Met$' -e 'too close to call' | sed 's/,.* / /'",
-              0, "together Met\ntoo close to call\n");
+                   "-e 'Missed' -e 'too close to call'",
+              0, "too close to call\n");
     /* The virtual server has less downtime in many cases, but always misses the limit. */
     expect_is(
         "@ compare w/availability-group.json w/failover-pair.json w/virtual-server.json --years "
@@ -149,14 +149,14 @@ Test(one_answer, retries_do_not_put_off_a_forced_failover)
         0, "true\n");
 }
 
-Test(one_answer, footage_that_only_overlaps_lose_is_called_so)
+Test(one_answer, footage_that_only_overlaps_lose_misses_no_target)
 {
     expect_has(
         "@ init design d.json --template xprotect --recording-servers 2 --hot-standbys 2 "
         "--target 'Recording=data loss 60s after a server failure' >o; "
         "@ campaign d.json --years 1000 --set 'Failures.ComputerHardware.Every=exponential(1y)' "
         "--width 300",
-        0, "Missed only when several parts fail together");
+        0, "after every single failure.\nRarer events, such as two failures at once");
 }
 
 Test(one_answer, a_sweep_warns_only_of_a_setting_that_never_has_an_effect)

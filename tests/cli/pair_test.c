@@ -54,7 +54,9 @@ static const struct row obstacles[] = {
     {FAULT("BreakPairStart MS2") PAIR("Licensed=0") " --until 73h",
      "\nA service of MS2 can no longer start. MS1 has no licence, and stops. "
      "The services cannot start on MS2. Both failover nodes"},
-    {FAULT("FailNetwork Public"), "Both nodes depend on network Public"},
+    {FAULT("FailNetwork Public") " --set 'Networks[+]={Name:Cameras,Interfaces:[]}' --set "
+                                 "XProtect.CameraNetwork=Cameras",
+     "Both nodes depend on network Public"},
     {FAULT("FailDomain A") DOMAINS("Room", "A"), "Both nodes are in A"},
     {FAULT("HangService SQL Server"), "The pair does not detect a hung service"},
     {FAULT("KillComponent MS1 Event Server"), "No check of the pair detects that the Event"},

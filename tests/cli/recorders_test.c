@@ -74,7 +74,7 @@ Test(recorders, documents_say_which_places_the_table_did_not_give)
     expect_has(report, 0, "| N1, N2, storage Array, BACKUP1 in South |");
 }
 
-Test(recorders, results_name_the_worst_server_and_what_they_assume_of_cameras)
+Test(recorders, results_name_the_worst_server)
 {
     expect_has(
         "printf 'Recorder,Room,Hot standby\\nR1,North,SB1\\nR2,South,\\nR3,South,\\n' >t.csv; " INIT
@@ -83,9 +83,6 @@ Test(recorders, results_name_the_worst_server_and_what_they_assume_of_cameras)
         0, "Recording (worst of 3)");
     expect_has("@ run d.json --fault 'PowerLoss South' --runs 1 --width 200", 0,
                ", then no video at all");
-    expect_has("@ faults d.json --width 900", 0, "the cameras' network (assumed to be separate");
-    expect_lacks("@ faults d.json --set XProtect.CameraNetwork=Public", 0, "PowerLoss",
-                 "assumed to be separate");
 }
 
 Test(recorders, a_head_office_with_forty_shops_keeps_its_servers_at_home)

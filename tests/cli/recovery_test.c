@@ -131,7 +131,7 @@ Test(recovery, no_standby_is_advised_for_cameras_that_are_off)
     expect_is(BRANCH ">o; " ADVICE, 0, "[true]\n");
     expect_is("rm d.json; " BRANCH "--local-cameras >o; " ADVICE, 0, "[]\n");
     expect_is("@ assess d.json --years 100 --target Recording=5m --json | jq -c .after.changes", 0,
-              "[\"storage-shutdown\"]\n");
+              "[\"switch:Public A\",\"switch:Public B\",\"storage-shutdown\"]\n");
 }
 
 #define RECOVERY_SITE(after)                                                                       \

@@ -3,7 +3,9 @@
 
 #include "tests/cli/support.h"
 
-#define PLAN           "@ init design d.json --template xprotect --recording-servers 4 --controllers 2 "
+#define PLAN                                                                                       \
+    "@ init design d.json --template xprotect --recording-servers 4 "                              \
+    "--controllers 2 "
 #define WIDE           " --width 900"
 #define VIDEO          " --target 'Live and playback="
 #define N1_LOST        "\"actions\": [{\"at\": \"10m\", \"do\": \"PowerLoss\", \"node\": \"N1\"}]"
@@ -35,6 +37,35 @@ Test(verdict, a_miss_that_only_repetitions_have_can_be_accepted)
     expect_has("@ run s.json --target 'Log in=1h'" WIDE, 1, "did not miss its target");
 }
 
+Test(verdict, a_saved_trace_keeps_the_verdict_of_the_repetitions)
+{
+    expect_status(PLAN "--target 'Log in=2m' >o; " LUCKY("") "@ run s.json --trace t.jsonl", 1);
+    expect_has("@ judge t.jsonl" WIDE, 1, "in 73 of 100 runs");
+    expect_has("@ report t.jsonl --report r.md >o; cat r.md", 0, "in 73 of 100 runs");
+    expect_status("@ run s.json --until 12m --target 'Log in=5m' --trace u.jsonl", 4);
+    expect_status("@ judge u.jsonl", 4);
+}
+
+#define REC2_LOST(expect)                                                                          \
+    WRITE("\"until\": \"1h\", \"targets\": {\"Recording\": {\"LongestOutage\": \"10s\", "          \
+          "\"DataLoss\": \"10s\"}}, \"actions\": [{\"at\": \"10m\", \"do\": \"PowerLoss\", "       \
+          "\"computer\": \"REC2\"}, {\"at\": \"20m\", \"do\": \"PowerOn\", \"computer\": "         \
+          "\"REC2\"}], \"expect\": [" expect "]")
+#define ACCEPT(more) "{\"target\": \"Recording\", \"is\": \"missed\"" more "}"
+#define OF_DATA      ", \"limit\": \"DataLoss\""
+
+Test(verdict, an_accepted_outage_hides_no_lost_data)
+{
+    expect_status(PLAN ">o; " REC2_LOST(ACCEPT("")) "@ run s.json", 1);
+    expect_status("@ run s.json --target 'Recording=data loss 2h'", 0);
+    expect_status(REC2_LOST(ACCEPT(OF_DATA)) "@ run s.json", 1);
+    expect_status(REC2_LOST(ACCEPT("") ", " ACCEPT(OF_DATA)) "@ run s.json", 0);
+    expect_has("@ test s.json --junit j.xml", 0, "1 test case accepts a missed target");
+    expect_has("cat j.xml", 0, "Accepted miss: ");
+    expect_lacks("@ run s.json --report r.xml >o; cat r.xml", 0, "Accepted: ", "<failure");
+    expect_is("@ test s.json --json | jq '.accepted_misses // empty | length'", 0, "2\n");
+}
+
 Test(verdict, a_repetition_that_ends_too_early_leaves_it_undecided)
 {
     expect_has(PLAN "--target 'Log in=5m' >o; " LUCKY("") "@ run s.json --until 12m" WIDE, 4,
@@ -49,6 +80,12 @@ Test(verdict, a_new_suite_fails_if_a_repetition_misses)
                "@ init suite s --design d.json",
                1, "configuration-change");
     expect_has("@ test s --tag main" WIDE, 1, "of 100 runs");
+    expect_has("@ test 's/*.json' --tag main" WIDE, 1, "of 100 runs"); /* also finds the schema */
+}
+
+Test(verdict, a_new_suite_tests_the_video_of_a_server_without_a_standby)
+{
+    expect_has(PLAN VIDEO "server 3m' >o; @ init suite s --design d.json", 1, "recorder-loss");
 }
 
 Test(verdict, a_suite_can_require_that_some_test_tests_each_target)

@@ -295,7 +295,7 @@ Test(components, a_network_that_fails_carries_no_computers_either)
         cr_expect_str_eq(cs_test_at(trace, gone[i], 5 * CS_MINUTE), "not working", "%s", gone[i]);
         cr_expect_str_eq(cs_test_at(trace, gone[i], 40 * CS_MINUTE), "working", "%s", gone[i]);
     }
-    cr_expect_eq(outage(trace, "client/Recording, Recording Server REC1"), 0);
+    cr_expect_eq(outage(trace, "client/Recording, Recording Server REC1"), 5 * CS_MINUTE);
     cs_arena_free(arena);
 }
 

@@ -188,7 +188,7 @@ Test(mirror, the_second_array_needs_no_controller_of_the_first)
                             "100 FailController controller:P, 120 FailController controller:Q"),
         NULL);
     const char *outline = cs_outline(arena, trace, "resource/App Disk");
-    cr_expect_not_null(strstr(outline, "100 FailController P, App Disk=not working"), "%s",
+    cr_expect_not_null(strstr(outline, "100 FailController P; 115 App Disk=not working"), "%s",
                        outline);
     cr_expect_not_null(strstr(outline, Y_SERVES ", App Disk=working"), "%s", outline);
     cs_arena_free(arena);

@@ -29,44 +29,46 @@
             NET("14") "{\"Name\": \"Public\", \"Role\": 3}, {\"Name\": \"16\", \"Role\": 0}], "    \
                       "\"Storage.Networks\": [\"1\", \"16\"], "
 
+/* A change of the path takes 25 s here. The first 15 s of a wait are no interruption. */
 static const struct {
     const char *name, *changes, *actions, *interrupted;
 } cases[] = {
-    {"the path in use fails", ISCSI TWO, DO("100", "Fail", "A"), "100-115 "},
+    {"the path in use fails", ISCSI TWO, DO("100", "Fail", "A"), "115-125 "},
     {"the path of the last node fails", ISCSI TWO ", \"Groups[App].OwnerNode\": \"N3\"",
-     DO("100", "Fail", "A"), "100-115 "},
+     DO("100", "Fail", "A"), "115-125 "},
     {"the only controller is on one of the networks",
      ISCSI "\"Storage.Controllers\": [{\"Name\": \"A\", \"Networks\": [\"One\"]}]",
-     NETWORK("100", "Fail", "One") ", " NETWORK("120", "Repair", "One"), "100-120 "},
+     NETWORK("100", "Fail", "One") ", " NETWORK("120", "Repair", "One"), "115-120 "},
+    {"a change of 15 s", ISCSI TWO, SET_TIME("50", "15") ", " DO("100", "Fail", "A"), ""},
     {"another path fails", ISCSI TWO, DO("100", "Fail", "B"), ""},
     {"the path is back before it counts as lost", ISCSI TWO,
-     DO("100", "Fail", "A") ", " DO("105", "Repair", "A"), "100-105 "},
+     DO("100", "Fail", "A") ", " DO("118", "Repair", "A"), "115-118 "},
     {"a repaired path is used only when it is needed", ISCSI TWO,
      DO("100", "Fail", "A") ", " DO("200", "Repair", "A") ", " DO("300", "Fail", "A") ", " DO(
          "400", "Repair", "A") ", " DO("500", "Fail", "B"),
-     "100-115 500-515 "},
-    {"a controller's own network fails", ISCSI APART, NETWORK("100", "Fail", "One"), "100-115 "},
+     "115-125 515-525 "},
+    {"a controller's own network fails", ISCSI APART, NETWORK("100", "Fail", "One"), "115-125 "},
     {"the other controller's network fails", ISCSI APART, NETWORK("100", "Fail", "Two"), ""},
     {"the other path comes back after the time is over", ISCSI TWO,
-     DO("100", "Fail", "B") ", " DO("200", "Fail", "A") ", " DO("230", "Repair", "B"), "200-230 "},
+     DO("100", "Fail", "B") ", " DO("200", "Fail", "A") ", " DO("230", "Repair", "B"), "215-230 "},
     {"a shorter LinkDownTime ends the change", ISCSI TWO,
-     DO("100", "Fail", "A") ", " SET_TIME("105", "3"), "100-105 "},
+     DO("100", "Fail", "A") ", " SET_TIME("118", "3"), "115-118 "},
     {"a longer one prolongs it", ISCSI TWO, DO("100", "Fail", "A") ", " SET_TIME("105", "30"),
-     "100-130 "},
+     "115-130 "},
     {"Fibre Channel", TWO, DO("100", "Fail", "A"), ""},
     {"switches of Fibre Channel", ISCSI TWO ", \"Storage.Type\": \"Fibre Channel\"",
-     NETWORK("100", "Fail", "One") ", " NETWORK("200", "Fail", "Two") ", " NETWORK("210", "Repair",
+     NETWORK("100", "Fail", "One") ", " NETWORK("200", "Fail", "Two") ", " NETWORK("218", "Repair",
                                                                                    "Two"),
-     "200-210 "},
+     "215-218 "},
     {"no MPIO", ISCSI TWO ", \"Storage.MPIO\": false",
-     DO("100", "Fail", "A") ", " DO("120", "Repair", "A"), "100-120 "},
+     DO("100", "Fail", "A") ", " DO("120", "Repair", "A"), "115-120 "},
     {"no MPIO, and the path that is not used fails", ISCSI TWO ", \"Storage.MPIO\": false",
      DO("100", "Fail", "B") ", " NETWORK("200", "Fail", "Two"), ""},
     {"networks without controllers: as before there were any", ISCSI "\"Storage.Name\": \"S\"",
      NETWORK("100", "Fail", "One"), ""},
-    {"the last network", SIXTEEN "\"Storage.MPIO\": true", NETWORK("100", "Fail", "1"), "100-115 "},
+    {"the last network", SIXTEEN "\"Storage.MPIO\": true", NETWORK("100", "Fail", "1"), "115-125 "},
     {"networks with MPIO", ISCSI "\"Storage.MPIO\": true", NETWORK("100", "Fail", "One"),
-     "100-115 "},
+     "115-125 "},
 };
 
 static void add_interruptions(const struct cs_trace *trace, char *text, size_t size)
@@ -91,7 +93,8 @@ Test(paths, a_disk_is_interrupted_only_while_its_node_changes_the_path)
         const char *scenario = cs_arena_printf(
             arena,
             "{\"until\": \"10m\", \"expect\": [], \"design\": \"designs/three-nodes.json\", "
-            "\"changes\": {%s, \"Groups[App].Resources[App IP].Network\": \"Public\"}, "
+            "\"changes\": {\"Cluster.LinkDownTime\": 25, %s, \"Groups[App].Resources[App "
+            "IP].Network\": \"Public\"}, "
             "\"actions\": [%s]}",
             cases[i].changes, cases[i].actions);
         add_interruptions(cs_test_run(arena, cs_test_scenario(arena, scenario), NULL), text,

@@ -18,6 +18,7 @@
     "0 link controller/A~network/Storage~~~reached-by\n"                                           \
     "0 link controller/B~network/Storage~~~reached-by\n"
 #define FAILS(t, what)     t " fault controller/" what "~~~~FailController\n"
+#define UNPLUGGED          "10 fault interface/N1 - Storage~~~~PullCable\n"
 #define DISK_FAILS(t)      t " state resource/Disk~~Online~Failed~failure\n"
 #define WORKS(t, from, to) t " work resource/Disk~node/N1~" from "~" to "~path\n"
 
@@ -37,7 +38,13 @@ const struct claim claims_storage[] = {
     {"WSFC-O87", BARE, CONTROLLERS("0") FAILS("10", "A") DISK_FAILS("75"), DISK_FAILS("75"), "",
      120},
     /* the interface on the storage network */
-    {"WSFC-O87", BARE, "10 fault interface/N1 - Storage~~~~PullCable\n" DISK_FAILS("75"),
-     "75 state", "79 state", 120},
+    {"WSFC-O87", BARE, UNPLUGGED DISK_FAILS("75"), "75 state", "79 state", 120},
+    /* the disk goes on working while its requests are held */
+    {"WSFC-4.2.b", BARE, UNPLUGGED WORKS("25", "working", "not working"), "25 work", "26 work", 60},
+    /* its monitor outlives a hold of 11 min */
+    {"WSFC-4.2.b", BARE,
+     "0 set cluster/C~~~~MaxRequestHoldTime~660~given\n" UNPLUGGED WORKS(
+         "25", "working", "not working") DISK_FAILS("370"),
+     "370 state", "371 state", 600},
 };
 const size_t claims_storage_count = CS_LEN(claims_storage);

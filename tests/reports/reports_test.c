@@ -69,6 +69,7 @@ static struct cs_judgement *judgement_of(const struct cs_story *story)
         .id = "e1", .verdict = CS_VERDICT_PASS, .expected = "the role is Online", .seq = 89};
     expectations[1] = (struct cs_expect_verdict){.id = "e2",
                                                  .verdict = CS_VERDICT_FAIL,
+                                                 .of_run = CS_VERDICT_FAIL,
                                                  .expected = "out for at most 20s",
                                                  .sentence = "expected 20s; it was 37.650125s",
                                                  .before = {0, 53, 54},

@@ -180,8 +180,8 @@ Test(catalogue, leaves_out_the_domain_controller_only_if_the_design_has_none)
 {
     const struct cs_catalogue *without = catalogue_of(GUIDE, NULL);
     const struct cs_catalogue *with = catalogue_of(GUIDE, "Computers[MOB1].DomainController=true");
-    cr_expect_str_eq(without->left_out[1], "domain controller failures");
-    cr_expect_str_eq(with->left_out[1], "DNS server failures");
+    cr_expect_str_eq(without->left_out[0], "domain controller failures");
+    cr_expect_str_eq(with->left_out[0], "DNS server failures");
     cr_expect_eq(with->n_left_out + 1, without->n_left_out);
 }
 

@@ -106,10 +106,10 @@ const char *cs_story_why_work(const struct cs_story *story, const struct cs_reco
     static const struct {
         const char *what;
         enum cs_fixed_text text;
-    } reasons[] = {{"host", CS_T_WHY_HOST},       {"path", CS_T_WHY_PATH},
-                   {"link", CS_T_WHY_LINK},       {"process", CS_T_WHY_PROCESS},
-                   {"hung", CS_T_WHY_HUNG},       {"killed", CS_T_WHY_KILLED},
-                   {"terminated", CS_T_WHY_ENDED}};
+    } reasons[] = {{"host", CS_T_WHY_HOST},        {"path", CS_T_WHY_PATH},
+                   {"link", CS_T_WHY_LINK},        {"process", CS_T_WHY_PROCESS},
+                   {"hung", CS_T_WHY_HUNG},        {"killed", CS_T_WHY_KILLED},
+                   {"terminated", CS_T_WHY_ENDED}, {"provider", CS_T_WHY_PROVIDER}};
     for (size_t i = 0; i < CS_LEN(reasons); i++) {
         if (strcmp(r->what, reasons[i].what) == 0) {
             return story->language->texts[reasons[i].text];

@@ -59,8 +59,6 @@
 00:10:00.000000 fault array/Array B: domain/Room B -> - (FailArray)
 00:10:00.000000 state array/Array B: InStep -> Failed (failure)
 00:10:00.000000 fault target/Mirrored storage: array/Array B -> - (FailStorage)
-00:10:00.000000 work resource/Data Disk [node/N1]: working -> not working (path)
-00:10:00.000000 work resource/Log Disk [node/N1]: working -> not working (path)
 00:10:00.000000 work client/Recording, Recording Server REC2: working -> not working (a recording server is away)
 00:10:00.000000 work client/Recording, Recording Server REC4: working -> not working (a recording server is away)
 00:10:00.000000 work client/Recording, Recording Server REC6: working -> not working (a recording server is away)
@@ -111,8 +109,6 @@
 00:10:00.000000 state component/Failover Recording Server FOREC5 on FOREC5: Running -> Stopped (stop)
 00:10:00.000000 state component/Failover Recording Server FOREC7 on FOREC7: Running -> Stopped (stop)
 00:10:12.605920 repair target/Mirrored storage: array/Array A -> - (RepairStorage)
-00:10:12.605920 work resource/Data Disk [node/N1]: not working -> working (path)
-00:10:12.605920 work resource/Log Disk [node/N1]: not working -> working (path)
 00:10:20.459714 detect node/N1 [node/N2]: route/N1 - Public | N2 - Public -> - (heartbeat) = 599459714
 00:10:20.459714 state route/N1 - Public | N2 - Public: Up -> Down (threshold)
 00:10:20.459714 state interface/N2 - Public: Up -> Failed (interface)

@@ -4,7 +4,8 @@
 00:02:00.000000 state array/A: Serving -> Failed (failure)
 00:02:00.000000 state array/B: InStep -> Suspended (contact-changed)
 00:02:00.000000 fault target/Array: array/A -> - (FailStorage)
-00:02:00.000000 work resource/App Disk [node/N1]: working -> not working (path)
+00:02:15.000000 work resource/App Disk [node/N1]: working -> not working (path)
+00:02:15.000000 work resource/App Service [node/N1]: working -> not working (provider)
 00:03:03.852915 detect resource/App Disk [node/N1]: (LooksAlive) = 178852915
 00:03:03.852915 state resource/App Disk: Online -> Failed (failure)
 00:03:03.852915 event node/N1 [resource/App Disk]: System error -> - (a resource of a role failed) = 1069
@@ -12,7 +13,6 @@
 00:03:03.852915 wait resource/App Disk: (RestartDelay) = 184352915
 00:03:03.852915 state group/App: Online -> Failed (resources)
 00:03:03.852915 state resource/App Service: Online -> Offline (provider-lost)
-00:03:03.852915 work resource/App Service [node/N1]: working -> not working (terminated)
 00:03:04.352915 state resource/App Disk: Failed -> OnlinePending (restart)
 00:03:04.352915 state group/App: Failed -> Pending (resources)
 00:03:07.915155 state resource/App Disk: OnlinePending -> Failed (call-done)

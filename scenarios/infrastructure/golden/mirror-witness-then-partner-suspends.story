@@ -6,7 +6,8 @@
 00:20:00.000000 state array/A: Serving -> Suspended (contact-changed)
 00:20:00.000000 state array/B: InStep -> Failed (failure)
 00:20:00.000000 fault target/Array: array/A -> - (FailStorage)
-00:20:00.000000 work resource/App Disk [node/N1]: working -> not working (path)
+00:20:15.000000 work resource/App Disk [node/N1]: working -> not working (path)
+00:20:15.000000 work resource/App Service [node/N1]: working -> not working (provider)
 00:21:03.852915 detect resource/App Disk [node/N1]: (LooksAlive) = 1258852915
 00:21:03.852915 state resource/App Disk: Online -> Failed (failure)
 00:21:03.852915 event node/N1 [resource/App Disk]: System error -> - (a resource of a role failed) = 1069
@@ -14,7 +15,6 @@
 00:21:03.852915 wait resource/App Disk: (RestartDelay) = 1264352915
 00:21:03.852915 state group/App: Online -> Failed (resources)
 00:21:03.852915 state resource/App Service: Online -> Offline (provider-lost)
-00:21:03.852915 work resource/App Service [node/N1]: working -> not working (terminated)
 00:21:04.352915 state resource/App Disk: Failed -> OnlinePending (restart)
 00:21:04.352915 state group/App: Failed -> Pending (resources)
 00:21:07.915155 state resource/App Disk: OnlinePending -> Failed (call-done)

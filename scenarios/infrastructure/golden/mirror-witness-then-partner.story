@@ -5,6 +5,4 @@
 00:20:00.000000 fault array/B: (FailArray)
 00:20:00.000000 state array/B: InStep -> Failed (failure)
 00:20:00.000000 fault target/Array: array/B -> - (FailStorage)
-00:20:00.000000 work resource/App Disk [node/N1]: working -> not working (path)
 00:20:12.682362 repair target/Array: array/A -> - (RepairStorage)
-00:20:12.682362 work resource/App Disk [node/N1]: not working -> working (path)

@@ -2,6 +2,7 @@
 00:05:00.000000 action action/hang [resource/Milestone XProtect Management Server]: (HangService)
 00:05:00.000000 fault resource/Milestone XProtect Management Server: (HangService)
 00:05:00.000000 work resource/Milestone XProtect Management Server [node/N1]: working -> not working (hung)
+00:05:00.000000 work resource/Milestone XProtect Event Server [node/N1]: working -> not working (provider)
 00:05:00.000000 state component/Management Server on N1: Running -> Waiting (need-lost)
 00:05:00.000000 work client/Log in: working -> not working (no Management Server that works answers at its address)
 00:05:00.000000 work client/Configuration: working -> not working (no Management Server that works answers at its address)
@@ -34,7 +35,6 @@
 00:08:02.978018 wait resource/Milestone XProtect Management Server: (RestartDelay) = 483478018
 00:08:02.978018 state group/Management Server: Online -> Failed (resources)
 00:08:02.978018 state resource/Milestone XProtect Event Server: Online -> Offline (provider-lost)
-00:08:02.978018 work resource/Milestone XProtect Event Server [node/N1]: working -> not working (terminated)
 00:08:02.978018 state component/Event Server on N1: Waiting -> Stopped (stop)
 00:08:03.478018 state resource/Milestone XProtect Management Server: Failed -> OnlinePending (restart)
 00:08:03.478018 state group/Management Server: Failed -> Pending (resources)

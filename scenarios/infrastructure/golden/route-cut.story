@@ -7,8 +7,6 @@
 00:10:00.000000 fault domain/Room A [domain/Room B]: (CutLink)
 00:10:00.000000 state array/Array B: InStep -> Stale (contact-changed)
 00:10:00.000000 fault target/Mirrored storage: array/Array B -> - (FailStorage)
-00:10:00.000000 work resource/Data Disk [node/N1]: working -> not working (path)
-00:10:00.000000 work resource/Log Disk [node/N1]: working -> not working (path)
 00:10:00.000000 state component/Identity Provider on N2: Running -> Waiting (need-lost)
 00:10:00.000000 state component/API Gateway on N2: Running -> Waiting (need-lost)
 00:10:00.000000 state component/Recording Server REC2 on REC2: Running -> Waiting (need-lost)
@@ -36,8 +34,6 @@
 00:10:00.000000 state component/Failover Recording Server FOREC5 on FOREC5: Running -> Waiting (need-lost)
 00:10:00.000000 state component/Failover Recording Server FOREC7 on FOREC7: Running -> Waiting (need-lost)
 00:10:12.605920 repair target/Mirrored storage: array/Array A -> - (RepairStorage)
-00:10:12.605920 work resource/Data Disk [node/N1]: not working -> working (path)
-00:10:12.605920 work resource/Log Disk [node/N1]: not working -> working (path)
 00:10:20.459714 detect node/N1 [node/N2]: route/N1 - Public | N2 - Public -> - (heartbeat) = 599459714
 00:10:20.459714 detect node/N2 [node/N1]: route/N1 - Public | N2 - Public -> - (heartbeat) = 599459714
 00:10:20.459714 state route/N1 - Public | N2 - Public: Up -> Down (threshold)

@@ -3,9 +3,7 @@
 00:02:00.000000 fault array/B: (FailArray)
 00:02:00.000000 state array/B: InStep -> Failed (failure)
 00:02:00.000000 fault target/Array: array/B -> - (FailStorage)
-00:02:00.000000 work resource/App Disk [node/N1]: working -> not working (path)
 00:02:12.682362 repair target/Array: array/A -> - (RepairStorage)
-00:02:12.682362 work resource/App Disk [node/N1]: not working -> working (path)
 00:05:00.000000 action action/repaired [array/B]: (RepairArray)
 00:05:00.000000 repair array/B: (RepairArray)
 00:05:00.000000 state array/B: Failed -> Stale (repair)
@@ -15,7 +13,8 @@
 00:08:00.000000 state array/A: Serving -> Failed (failure)
 00:08:00.000000 state array/B: Resyncing -> Stale (contact-changed)
 00:08:00.000000 fault target/Array: array/A -> - (FailStorage)
-00:08:00.000000 work resource/App Disk [node/N1]: working -> not working (path)
+00:08:15.000000 work resource/App Disk [node/N1]: working -> not working (path)
+00:08:15.000000 work resource/App Service [node/N1]: working -> not working (provider)
 00:09:03.852915 detect resource/App Disk [node/N1]: (LooksAlive) = 538852915
 00:09:03.852915 state resource/App Disk: Online -> Failed (failure)
 00:09:03.852915 event node/N1 [resource/App Disk]: System error -> - (a resource of a role failed) = 1069
@@ -23,7 +22,6 @@
 00:09:03.852915 wait resource/App Disk: (RestartDelay) = 544352915
 00:09:03.852915 state group/App: Online -> Failed (resources)
 00:09:03.852915 state resource/App Service: Online -> Offline (provider-lost)
-00:09:03.852915 work resource/App Service [node/N1]: working -> not working (terminated)
 00:09:04.352915 state resource/App Disk: Failed -> OnlinePending (restart)
 00:09:04.352915 state group/App: Failed -> Pending (resources)
 00:09:07.915155 state resource/App Disk: OnlinePending -> Failed (call-done)

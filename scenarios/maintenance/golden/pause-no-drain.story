@@ -57,6 +57,7 @@
 00:25:00.000000 action action/crash1 [resource/Milestone XProtect Management Server]: (KillService)
 00:25:00.000000 fault resource/Milestone XProtect Management Server: (KillService)
 00:25:00.000000 work resource/Milestone XProtect Management Server [node/Cluster2]: working -> not working (killed)
+00:25:00.000000 work resource/Milestone XProtect Event Server [node/Cluster2]: working -> not working (provider)
 00:25:01.125045 detect resource/Milestone XProtect Management Server [node/Cluster2]: (LooksAlive) = 1496125045
 00:25:01.125045 state resource/Milestone XProtect Management Server: Online -> Failed (failure)
 00:25:01.125045 event node/Cluster2 [resource/Milestone XProtect Management Server]: System error -> - (the service stopped after it was online) = 1042
@@ -65,7 +66,6 @@
 00:25:01.125045 wait resource/Milestone XProtect Management Server: (RestartDelay) = 1501625045
 00:25:01.125045 state group/Milestone XProtect Management Server: Online -> Failed (resources)
 00:25:01.125045 state resource/Milestone XProtect Event Server: Online -> Offline (provider-lost)
-00:25:01.125045 work resource/Milestone XProtect Event Server [node/Cluster2]: working -> not working (terminated)
 00:25:01.625045 state resource/Milestone XProtect Management Server: Failed -> OnlinePending (restart)
 00:25:01.625045 state group/Milestone XProtect Management Server: Failed -> Pending (resources)
 00:25:09.263797 state resource/Milestone XProtect Management Server: OnlinePending -> Online (call-done)
@@ -79,6 +79,7 @@
 00:28:00.000000 action action/crash2 [resource/Milestone XProtect Management Server]: (KillService)
 00:28:00.000000 fault resource/Milestone XProtect Management Server: (KillService)
 00:28:00.000000 work resource/Milestone XProtect Management Server [node/Cluster2]: working -> not working (killed)
+00:28:00.000000 work resource/Milestone XProtect Event Server [node/Cluster2]: working -> not working (provider)
 00:28:04.263797 detect resource/Milestone XProtect Management Server [node/Cluster2]: (LooksAlive) = 1679263797
 00:28:04.263797 state resource/Milestone XProtect Management Server: Online -> Failed (failure)
 00:28:04.263797 event node/Cluster2 [resource/Milestone XProtect Management Server]: System error -> - (the service stopped after it was online) = 1042
@@ -86,6 +87,5 @@
 00:28:04.263797 count resource/Milestone XProtect Management Server: 1 -> refused (RestartThreshold) = 1
 00:28:04.263797 state group/Milestone XProtect Management Server: Online -> Failed (resources)
 00:28:04.263797 state resource/Milestone XProtect Event Server: Online -> Offline (provider-lost)
-00:28:04.263797 work resource/Milestone XProtect Event Server [node/Cluster2]: working -> not working (terminated)
 00:28:04.263797 event node/Cluster2 [group/Milestone XProtect Management Server]: System error -> - (the role could not be brought completely online or offline) = 1205
 00:28:04.263797 wait resource/Milestone XProtect Management Server: (RetryPeriodOnFailure) = 5284263797

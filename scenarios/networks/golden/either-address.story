@@ -32,6 +32,8 @@
 00:20:00.000000 action action/b [interface/N2 - Public B]: (PullCable)
 00:20:00.000000 fault interface/N2 - Public B: (PullCable)
 00:20:00.000000 work resource/IP B [node/N2]: working -> not working (link)
+00:20:00.000000 work resource/App Name [node/N2]: working -> not working (provider)
+00:20:00.000000 work resource/App Service [node/N2]: working -> not working (provider)
 00:20:00.000000 state interface/N2 - Public B: Up -> Failed (interface)
 00:20:00.000000 event node/N1 [interface/N2 - Public B]: System error -> - (the interface failed) = 1127
 00:20:00.000000 state network/Public B: Up -> Partitioned (network)
@@ -43,9 +45,7 @@
 00:20:03.889792 count resource/IP B: 1 -> allowed (RestartThreshold) = 1
 00:20:03.889792 wait resource/IP B: (RestartDelay) = 1204389792
 00:20:03.889792 state resource/App Name: Online -> Offline (provider-lost)
-00:20:03.889792 work resource/App Name [node/N2]: working -> not working (terminated)
 00:20:03.889792 state resource/App Service: Online -> Offline (provider-lost)
-00:20:03.889792 work resource/App Service [node/N2]: working -> not working (terminated)
 00:20:04.389792 state resource/IP B: Failed -> OnlinePending (restart)
 00:20:05.910346 state resource/IP B: OnlinePending -> Failed (call-done)
 00:20:05.910346 detect resource/IP B [node/N2]: (call) = 1205910346

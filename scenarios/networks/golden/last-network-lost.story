@@ -13,6 +13,8 @@
 03:00:00.000000 action action/second [network/Public]: (FailNetwork)
 03:00:00.000000 fault network/Public: (FailNetwork)
 03:00:00.000000 work resource/App IP [node/N1]: working -> not working (link)
+03:00:00.000000 work resource/App Name [node/N1]: working -> not working (provider)
+03:00:00.000000 work resource/App Service [node/N1]: working -> not working (provider)
 03:00:00.000000 state interface/N1 - Public: Up -> Failed (interface)
 03:00:00.000000 event node/N1 [interface/N1 - Public]: System error -> - (the interface failed) = 1127
 03:00:00.000000 state interface/N2 - Public: Up -> Failed (interface)
@@ -27,9 +29,7 @@
 03:00:04.070053 wait resource/App IP: (RestartDelay) = 10804570053
 03:00:04.070053 state group/App: Online -> Failed (resources)
 03:00:04.070053 state resource/App Name: Online -> Offline (provider-lost)
-03:00:04.070053 work resource/App Name [node/N1]: working -> not working (terminated)
 03:00:04.070053 state resource/App Service: Online -> Offline (provider-lost)
-03:00:04.070053 work resource/App Service [node/N1]: working -> not working (terminated)
 03:00:04.570053 state resource/App IP: Failed -> OnlinePending (restart)
 03:00:04.570053 state group/App: Failed -> Pending (resources)
 03:00:06.100313 state resource/App IP: OnlinePending -> Failed (call-done)

@@ -2,8 +2,17 @@
 00:10:00.000000 action action/pull [interface/Cluster1 - Public]: (PullCable)
 00:10:00.000000 fault interface/Cluster1 - Public: (PullCable)
 00:10:00.000000 work resource/Cluster IP Address [node/Cluster1]: working -> not working (link)
+00:10:00.000000 work resource/Cluster Name [node/Cluster1]: working -> not working (provider)
 00:10:00.000000 work resource/SQL IP Address 1 [node/Cluster1]: working -> not working (link)
+00:10:00.000000 work resource/SQL Network Name (SQL2016Cluster) [node/Cluster1]: working -> not working (provider)
+00:10:00.000000 work resource/SQL Server [node/Cluster1]: working -> not working (provider)
+00:10:00.000000 work resource/SQL Server Agent [node/Cluster1]: working -> not working (provider)
 00:10:00.000000 work resource/Milestone IP Address [node/Cluster1]: working -> not working (link)
+00:10:00.000000 work resource/MILESTONE [node/Cluster1]: working -> not working (provider)
+00:10:00.000000 work resource/Milestone XProtect Management Server [node/Cluster1]: working -> not working (provider)
+00:10:00.000000 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (provider)
+00:10:00.000000 work resource/Milestone XProtect Log Server [node/Cluster1]: working -> not working (provider)
+00:10:00.000000 work resource/Milestone XProtect Data Collector Server [node/Cluster1]: working -> not working (provider)
 00:10:00.000000 state interface/Cluster1 - Public: Up -> Failed (interface)
 00:10:00.000000 event node/Cluster1 [interface/Cluster1 - Public]: System error -> - (the interface failed) = 1127
 00:10:00.000000 state network/Public: Up -> Partitioned (network)
@@ -16,7 +25,6 @@
 00:10:00.276448 wait resource/Cluster IP Address: (RestartDelay) = 600776448
 00:10:00.276448 state group/Cluster Group: Online -> Failed (resources)
 00:10:00.276448 state resource/Cluster Name: Online -> Offline (provider-lost)
-00:10:00.276448 work resource/Cluster Name [node/Cluster1]: working -> not working (terminated)
 00:10:00.776448 state resource/Cluster IP Address: Failed -> OnlinePending (restart)
 00:10:00.776448 state group/Cluster Group: Failed -> Pending (resources)
 00:10:01.524730 detect resource/Milestone IP Address [node/Cluster1]: (IsAlive) = 541524730
@@ -27,15 +35,10 @@
 00:10:01.524730 wait resource/Milestone IP Address: (RestartDelay) = 602024730
 00:10:01.524730 state group/Milestone XProtect Management Server: Online -> Failed (resources)
 00:10:01.524730 state resource/MILESTONE: Online -> Offline (provider-lost)
-00:10:01.524730 work resource/MILESTONE [node/Cluster1]: working -> not working (terminated)
 00:10:01.524730 state resource/Milestone XProtect Management Server: Online -> Offline (provider-lost)
-00:10:01.524730 work resource/Milestone XProtect Management Server [node/Cluster1]: working -> not working (terminated)
 00:10:01.524730 state resource/Milestone XProtect Log Server: Online -> Offline (provider-lost)
-00:10:01.524730 work resource/Milestone XProtect Log Server [node/Cluster1]: working -> not working (terminated)
 00:10:01.524730 state resource/Milestone XProtect Data Collector Server: Online -> Offline (provider-lost)
-00:10:01.524730 work resource/Milestone XProtect Data Collector Server [node/Cluster1]: working -> not working (terminated)
 00:10:01.524730 state resource/Milestone XProtect Event Server: Online -> Offline (provider-lost)
-00:10:01.524730 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (terminated)
 00:10:02.024730 state resource/Milestone IP Address: Failed -> OnlinePending (restart)
 00:10:02.024730 state group/Milestone XProtect Management Server: Failed -> Pending (resources)
 00:10:02.289458 detect resource/SQL IP Address 1 [node/Cluster1]: (LooksAlive) = 597289458
@@ -46,11 +49,8 @@
 00:10:02.289458 wait resource/SQL IP Address 1: (RestartDelay) = 602789458
 00:10:02.289458 state group/SQL Server (SQLCLUSTER): Online -> Failed (resources)
 00:10:02.289458 state resource/SQL Network Name (SQL2016Cluster): Online -> Offline (provider-lost)
-00:10:02.289458 work resource/SQL Network Name (SQL2016Cluster) [node/Cluster1]: working -> not working (terminated)
 00:10:02.289458 state resource/SQL Server: Online -> Offline (provider-lost)
-00:10:02.289458 work resource/SQL Server [node/Cluster1]: working -> not working (terminated)
 00:10:02.289458 state resource/SQL Server Agent: Online -> Offline (provider-lost)
-00:10:02.289458 work resource/SQL Server Agent [node/Cluster1]: working -> not working (terminated)
 00:10:02.431206 state resource/Cluster IP Address: OnlinePending -> Failed (call-done)
 00:10:02.431206 detect resource/Cluster IP Address [node/Cluster1]: (call) = 602431206
 00:10:02.431206 event node/Cluster1 [resource/Cluster IP Address]: System error -> - (the address failed its health check on its interface) = 1077

@@ -2,6 +2,8 @@
 00:10:00.000000 action action/pull [interface/N1 - Public A]: (PullCable)
 00:10:00.000000 fault interface/N1 - Public A: (PullCable)
 00:10:00.000000 work resource/App IP 1 [node/N1]: working -> not working (link)
+00:10:00.000000 work resource/App Name [node/N1]: working -> not working (provider)
+00:10:00.000000 work resource/App Service [node/N1]: working -> not working (provider)
 00:10:00.000000 state interface/N1 - Public A: Up -> Failed (interface)
 00:10:00.000000 event node/N1 [interface/N1 - Public A]: System error -> - (the interface failed) = 1127
 00:10:00.000000 state network/Public A: Up -> Down (network)
@@ -14,9 +16,7 @@
 00:10:03.218581 wait resource/App IP 1: (RestartDelay) = 603718581
 00:10:03.218581 state group/App: Online -> Failed (resources)
 00:10:03.218581 state resource/App Name: Online -> Offline (provider-lost)
-00:10:03.218581 work resource/App Name [node/N1]: working -> not working (terminated)
 00:10:03.218581 state resource/App Service: Online -> Offline (provider-lost)
-00:10:03.218581 work resource/App Service [node/N1]: working -> not working (terminated)
 00:10:03.718581 state resource/App IP 1: Failed -> OnlinePending (restart)
 00:10:03.718581 state group/App: Failed -> Pending (resources)
 00:10:04.325038 state resource/App IP 1: OnlinePending -> Failed (call-done)

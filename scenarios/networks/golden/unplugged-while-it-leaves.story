@@ -3,6 +3,8 @@
 00:10:00.000000 action action/cut [interface/N1 - Public]: (PullCable)
 00:10:00.000000 fault interface/N1 - Public: (PullCable)
 00:10:00.000000 work resource/App IP [node/N1]: working -> not working (link)
+00:10:00.000000 work resource/App Name [node/N1]: working -> not working (provider)
+00:10:00.000000 work resource/App Service [node/N1]: working -> not working (provider)
 00:10:00.000000 state interface/N1 - Public: Up -> Failed (interface)
 00:10:00.000000 event node/N1 [interface/N1 - Public]: System error -> - (the interface failed) = 1127
 00:10:00.000000 state network/Public: Up -> Partitioned (network)
@@ -20,11 +22,9 @@
 00:10:00.000000 work resource/Witness Disk [node/N1]: working -> not working (stopped)
 00:10:00.000000 state group/Cluster Group: Online -> Pending (resources)
 00:10:00.000000 state resource/App Service: Online -> OfflinePending (take-offline)
-00:10:00.000000 work resource/App Service [node/N1]: working -> not working (stopped)
 00:10:00.000000 state group/App: Online -> Pending (resources)
 00:10:00.600000 state service/N1: Stopping -> RestartWait (no-network)
 00:10:00.600000 event node/N1 [node/N1]: System critical -> - (this node lost all its networks: the Cluster service ends) = 1554
-00:10:00.600000 work resource/App Name [node/N1]: working -> not working (terminated)
 00:10:00.600000 state drain/N1: In Progress -> Not Initiated (drain)
 00:10:00.600000 state node/N1: Paused -> Up (membership)
 00:10:00.600000 state host/N1: Running -> ShuttingDown (go-down)

@@ -2,6 +2,7 @@
 00:10:00.000000 action action/path2 [disk/Data]: - -> for N2 (FailPath)
 00:10:00.000000 fault disk/Data [node/N2]: (FailPath)
 00:10:00.000000 work resource/App Disk [node/N2]: working -> not working (path)
+00:10:00.000000 work resource/App Service [node/N2]: working -> not working (provider)
 00:10:03.852915 detect resource/App Disk [node/N2]: (LooksAlive) = 598852915
 00:10:03.852915 state resource/App Disk: Online -> Failed (failure)
 00:10:03.852915 event node/N2 [resource/App Disk]: System error -> - (a resource of a role failed) = 1069
@@ -9,7 +10,6 @@
 00:10:03.852915 wait resource/App Disk: (RestartDelay) = 604352915
 00:10:03.852915 state group/App: Online -> Failed (resources)
 00:10:03.852915 state resource/App Service: Online -> Offline (provider-lost)
-00:10:03.852915 work resource/App Service [node/N2]: working -> not working (terminated)
 00:10:04.352915 state resource/App Disk: Failed -> OnlinePending (restart)
 00:10:04.352915 state group/App: Failed -> Pending (resources)
 00:10:07.915155 state resource/App Disk: OnlinePending -> Failed (call-done)
@@ -52,6 +52,7 @@
 00:30:00.000000 action action/path3 [disk/Data]: - -> for N3 (FailPath)
 00:30:00.000000 fault disk/Data [node/N3]: (FailPath)
 00:30:00.000000 work resource/App Disk [node/N3]: working -> not working (path)
+00:30:00.000000 work resource/App Service [node/N3]: working -> not working (provider)
 00:30:05.767281 detect resource/App Disk [node/N3]: (LooksAlive) = 1800767281
 00:30:05.767281 state resource/App Disk: Online -> Failed (failure)
 00:30:05.767281 event node/N3 [resource/App Disk]: System error -> - (a resource of a role failed) = 1069
@@ -59,7 +60,6 @@
 00:30:05.767281 wait resource/App Disk: (RestartDelay) = 1806267281
 00:30:05.767281 state group/App: Online -> Failed (resources)
 00:30:05.767281 state resource/App Service: Online -> Offline (provider-lost)
-00:30:05.767281 work resource/App Service [node/N3]: working -> not working (terminated)
 00:30:06.267281 state resource/App Disk: Failed -> OnlinePending (restart)
 00:30:06.267281 state group/App: Failed -> Pending (resources)
 00:30:09.252976 state resource/App Disk: OnlinePending -> Failed (call-done)

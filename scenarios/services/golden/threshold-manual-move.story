@@ -2,6 +2,7 @@
 00:10:00.000000 action action/crash1 [resource/Milestone XProtect Management Server]: (KillService)
 00:10:00.000000 fault resource/Milestone XProtect Management Server: (KillService)
 00:10:00.000000 work resource/Milestone XProtect Management Server [node/Cluster1]: working -> not working (killed)
+00:10:00.000000 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (provider)
 00:10:02.978018 detect resource/Milestone XProtect Management Server [node/Cluster1]: (LooksAlive) = 597978018
 00:10:02.978018 state resource/Milestone XProtect Management Server: Online -> Failed (failure)
 00:10:02.978018 event node/Cluster1 [resource/Milestone XProtect Management Server]: System error -> - (the service stopped after it was online) = 1042
@@ -10,7 +11,6 @@
 00:10:02.978018 wait resource/Milestone XProtect Management Server: (RestartDelay) = 603478018
 00:10:02.978018 state group/Milestone XProtect Management Server: Online -> Failed (resources)
 00:10:02.978018 state resource/Milestone XProtect Event Server: Online -> Offline (provider-lost)
-00:10:02.978018 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (terminated)
 00:10:03.478018 state resource/Milestone XProtect Management Server: Failed -> OnlinePending (restart)
 00:10:03.478018 state group/Milestone XProtect Management Server: Failed -> Pending (resources)
 00:10:14.967712 state resource/Milestone XProtect Management Server: OnlinePending -> Online (call-done)
@@ -24,6 +24,7 @@
 00:13:00.000000 action action/crash2 [resource/Milestone XProtect Management Server]: (KillService)
 00:13:00.000000 fault resource/Milestone XProtect Management Server: (KillService)
 00:13:00.000000 work resource/Milestone XProtect Management Server [node/Cluster1]: working -> not working (killed)
+00:13:00.000000 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (provider)
 00:13:04.967712 detect resource/Milestone XProtect Management Server [node/Cluster1]: (LooksAlive) = 779967712
 00:13:04.967712 state resource/Milestone XProtect Management Server: Online -> Failed (failure)
 00:13:04.967712 event node/Cluster1 [resource/Milestone XProtect Management Server]: System error -> - (the service stopped after it was online) = 1042
@@ -31,7 +32,6 @@
 00:13:04.967712 count resource/Milestone XProtect Management Server: 1 -> refused (RestartThreshold) = 1
 00:13:04.967712 state group/Milestone XProtect Management Server: Online -> Failed (resources)
 00:13:04.967712 state resource/Milestone XProtect Event Server: Online -> Offline (provider-lost)
-00:13:04.967712 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (terminated)
 00:13:04.967712 count group/Milestone XProtect Management Server: 2 -> allowed (FailoverThreshold) = 1
 00:13:04.967712 event node/Cluster1 [group/Milestone XProtect Management Server]: Operational info -> - (failover of the role) = 1153
 00:13:04.967712 state resource/Milestone XProtect Log Server: Online -> OfflinePending (take-offline)
@@ -132,6 +132,7 @@
 00:40:00.000000 action action/crash3 [resource/Milestone XProtect Management Server]: (KillService)
 00:40:00.000000 fault resource/Milestone XProtect Management Server: (KillService)
 00:40:00.000000 work resource/Milestone XProtect Management Server [node/Cluster1]: working -> not working (killed)
+00:40:00.000000 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (provider)
 00:40:01.257659 detect resource/Milestone XProtect Management Server [node/Cluster1]: (LooksAlive) = 2396257659
 00:40:01.257659 state resource/Milestone XProtect Management Server: Online -> Failed (failure)
 00:40:01.257659 event node/Cluster1 [resource/Milestone XProtect Management Server]: System error -> - (the service stopped after it was online) = 1042
@@ -140,7 +141,6 @@
 00:40:01.257659 wait resource/Milestone XProtect Management Server: (RestartDelay) = 2401757659
 00:40:01.257659 state group/Milestone XProtect Management Server: Online -> Failed (resources)
 00:40:01.257659 state resource/Milestone XProtect Event Server: Online -> Offline (provider-lost)
-00:40:01.257659 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (terminated)
 00:40:01.757659 state resource/Milestone XProtect Management Server: Failed -> OnlinePending (restart)
 00:40:01.757659 state group/Milestone XProtect Management Server: Failed -> Pending (resources)
 00:40:15.770833 state resource/Milestone XProtect Management Server: OnlinePending -> Online (call-done)
@@ -154,6 +154,7 @@
 00:43:00.000000 action action/crash4 [resource/Milestone XProtect Management Server]: (KillService)
 00:43:00.000000 fault resource/Milestone XProtect Management Server: (KillService)
 00:43:00.000000 work resource/Milestone XProtect Management Server [node/Cluster1]: working -> not working (killed)
+00:43:00.000000 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (provider)
 00:43:00.770833 detect resource/Milestone XProtect Management Server [node/Cluster1]: (LooksAlive) = 2575770833
 00:43:00.770833 state resource/Milestone XProtect Management Server: Online -> Failed (failure)
 00:43:00.770833 event node/Cluster1 [resource/Milestone XProtect Management Server]: System error -> - (the service stopped after it was online) = 1042
@@ -161,7 +162,6 @@
 00:43:00.770833 count resource/Milestone XProtect Management Server: 1 -> refused (RestartThreshold) = 1
 00:43:00.770833 state group/Milestone XProtect Management Server: Online -> Failed (resources)
 00:43:00.770833 state resource/Milestone XProtect Event Server: Online -> Offline (provider-lost)
-00:43:00.770833 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (terminated)
 00:43:00.770833 count group/Milestone XProtect Management Server: 2 -> allowed (FailoverThreshold) = 2
 00:43:00.770833 event node/Cluster1 [group/Milestone XProtect Management Server]: Operational info -> - (failover of the role) = 1153
 00:43:00.770833 state resource/Milestone XProtect Log Server: Online -> OfflinePending (take-offline)
@@ -209,6 +209,7 @@
 01:00:00.000000 action action/crash5 [resource/Milestone XProtect Management Server]: (KillService)
 01:00:00.000000 fault resource/Milestone XProtect Management Server: (KillService)
 01:00:00.000000 work resource/Milestone XProtect Management Server [node/Cluster2]: working -> not working (killed)
+01:00:00.000000 work resource/Milestone XProtect Event Server [node/Cluster2]: working -> not working (provider)
 01:00:02.937803 detect resource/Milestone XProtect Management Server [node/Cluster2]: (LooksAlive) = 3597937803
 01:00:02.937803 state resource/Milestone XProtect Management Server: Online -> Failed (failure)
 01:00:02.937803 event node/Cluster2 [resource/Milestone XProtect Management Server]: System error -> - (the service stopped after it was online) = 1042
@@ -217,7 +218,6 @@
 01:00:02.937803 wait resource/Milestone XProtect Management Server: (RestartDelay) = 3603437803
 01:00:02.937803 state group/Milestone XProtect Management Server: Online -> Failed (resources)
 01:00:02.937803 state resource/Milestone XProtect Event Server: Online -> Offline (provider-lost)
-01:00:02.937803 work resource/Milestone XProtect Event Server [node/Cluster2]: working -> not working (terminated)
 01:00:03.437803 state resource/Milestone XProtect Management Server: Failed -> OnlinePending (restart)
 01:00:03.437803 state group/Milestone XProtect Management Server: Failed -> Pending (resources)
 01:00:14.517913 state resource/Milestone XProtect Management Server: OnlinePending -> Online (call-done)
@@ -231,6 +231,7 @@
 01:03:00.000000 action action/crash6 [resource/Milestone XProtect Management Server]: (KillService)
 01:03:00.000000 fault resource/Milestone XProtect Management Server: (KillService)
 01:03:00.000000 work resource/Milestone XProtect Management Server [node/Cluster2]: working -> not working (killed)
+01:03:00.000000 work resource/Milestone XProtect Event Server [node/Cluster2]: working -> not working (provider)
 01:03:04.517913 detect resource/Milestone XProtect Management Server [node/Cluster2]: (LooksAlive) = 3779517913
 01:03:04.517913 state resource/Milestone XProtect Management Server: Online -> Failed (failure)
 01:03:04.517913 event node/Cluster2 [resource/Milestone XProtect Management Server]: System error -> - (the service stopped after it was online) = 1042
@@ -238,7 +239,6 @@
 01:03:04.517913 count resource/Milestone XProtect Management Server: 1 -> refused (RestartThreshold) = 1
 01:03:04.517913 state group/Milestone XProtect Management Server: Online -> Failed (resources)
 01:03:04.517913 state resource/Milestone XProtect Event Server: Online -> Offline (provider-lost)
-01:03:04.517913 work resource/Milestone XProtect Event Server [node/Cluster2]: working -> not working (terminated)
 01:03:04.517913 count group/Milestone XProtect Management Server: 2 -> refused (FailoverThreshold) = 2
 01:03:04.517913 event node/Cluster2 [group/Milestone XProtect Management Server]: System error -> - (the role used up its failover threshold and is left failed) = 1254
 01:03:04.517913 event node/Cluster2 [group/Milestone XProtect Management Server]: System error -> - (the role could not be brought completely online or offline) = 1205

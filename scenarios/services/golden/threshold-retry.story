@@ -2,6 +2,7 @@
 00:10:00.000000 action action/crash1 [resource/Milestone XProtect Management Server]: (KillService)
 00:10:00.000000 fault resource/Milestone XProtect Management Server: (KillService)
 00:10:00.000000 work resource/Milestone XProtect Management Server [node/Cluster1]: working -> not working (killed)
+00:10:00.000000 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (provider)
 00:10:02.978018 detect resource/Milestone XProtect Management Server [node/Cluster1]: (LooksAlive) = 597978018
 00:10:02.978018 state resource/Milestone XProtect Management Server: Online -> Failed (failure)
 00:10:02.978018 event node/Cluster1 [resource/Milestone XProtect Management Server]: System error -> - (the service stopped after it was online) = 1042
@@ -10,7 +11,6 @@
 00:10:02.978018 wait resource/Milestone XProtect Management Server: (RestartDelay) = 603478018
 00:10:02.978018 state group/Milestone XProtect Management Server: Online -> Failed (resources)
 00:10:02.978018 state resource/Milestone XProtect Event Server: Online -> Offline (provider-lost)
-00:10:02.978018 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (terminated)
 00:10:03.478018 state resource/Milestone XProtect Management Server: Failed -> OnlinePending (restart)
 00:10:03.478018 state group/Milestone XProtect Management Server: Failed -> Pending (resources)
 00:10:14.967712 state resource/Milestone XProtect Management Server: OnlinePending -> Online (call-done)
@@ -24,6 +24,7 @@
 00:13:00.000000 action action/crash2 [resource/Milestone XProtect Management Server]: (KillService)
 00:13:00.000000 fault resource/Milestone XProtect Management Server: (KillService)
 00:13:00.000000 work resource/Milestone XProtect Management Server [node/Cluster1]: working -> not working (killed)
+00:13:00.000000 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (provider)
 00:13:04.967712 detect resource/Milestone XProtect Management Server [node/Cluster1]: (LooksAlive) = 779967712
 00:13:04.967712 state resource/Milestone XProtect Management Server: Online -> Failed (failure)
 00:13:04.967712 event node/Cluster1 [resource/Milestone XProtect Management Server]: System error -> - (the service stopped after it was online) = 1042
@@ -31,7 +32,6 @@
 00:13:04.967712 count resource/Milestone XProtect Management Server: 1 -> refused (RestartThreshold) = 1
 00:13:04.967712 state group/Milestone XProtect Management Server: Online -> Failed (resources)
 00:13:04.967712 state resource/Milestone XProtect Event Server: Online -> Offline (provider-lost)
-00:13:04.967712 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (terminated)
 00:13:04.967712 count group/Milestone XProtect Management Server: 2 -> allowed (FailoverThreshold) = 1
 00:13:04.967712 event node/Cluster1 [group/Milestone XProtect Management Server]: Operational info -> - (failover of the role) = 1153
 00:13:04.967712 state resource/Milestone XProtect Log Server: Online -> OfflinePending (take-offline)
@@ -79,6 +79,7 @@
 00:30:00.000000 action action/crash3 [resource/Milestone XProtect Management Server]: (KillService)
 00:30:00.000000 fault resource/Milestone XProtect Management Server: (KillService)
 00:30:00.000000 work resource/Milestone XProtect Management Server [node/Cluster2]: working -> not working (killed)
+00:30:00.000000 work resource/Milestone XProtect Event Server [node/Cluster2]: working -> not working (provider)
 00:30:02.555984 detect resource/Milestone XProtect Management Server [node/Cluster2]: (LooksAlive) = 1797555984
 00:30:02.555984 state resource/Milestone XProtect Management Server: Online -> Failed (failure)
 00:30:02.555984 event node/Cluster2 [resource/Milestone XProtect Management Server]: System error -> - (the service stopped after it was online) = 1042
@@ -87,7 +88,6 @@
 00:30:02.555984 wait resource/Milestone XProtect Management Server: (RestartDelay) = 1803055984
 00:30:02.555984 state group/Milestone XProtect Management Server: Online -> Failed (resources)
 00:30:02.555984 state resource/Milestone XProtect Event Server: Online -> Offline (provider-lost)
-00:30:02.555984 work resource/Milestone XProtect Event Server [node/Cluster2]: working -> not working (terminated)
 00:30:03.055984 state resource/Milestone XProtect Management Server: Failed -> OnlinePending (restart)
 00:30:03.055984 state group/Milestone XProtect Management Server: Failed -> Pending (resources)
 00:30:19.064755 state resource/Milestone XProtect Management Server: OnlinePending -> Online (call-done)
@@ -101,6 +101,7 @@
 00:33:00.000000 action action/crash4 [resource/Milestone XProtect Management Server]: (KillService)
 00:33:00.000000 fault resource/Milestone XProtect Management Server: (KillService)
 00:33:00.000000 work resource/Milestone XProtect Management Server [node/Cluster2]: working -> not working (killed)
+00:33:00.000000 work resource/Milestone XProtect Event Server [node/Cluster2]: working -> not working (provider)
 00:33:04.064755 detect resource/Milestone XProtect Management Server [node/Cluster2]: (LooksAlive) = 1979064755
 00:33:04.064755 state resource/Milestone XProtect Management Server: Online -> Failed (failure)
 00:33:04.064755 event node/Cluster2 [resource/Milestone XProtect Management Server]: System error -> - (the service stopped after it was online) = 1042
@@ -108,7 +109,6 @@
 00:33:04.064755 count resource/Milestone XProtect Management Server: 1 -> refused (RestartThreshold) = 1
 00:33:04.064755 state group/Milestone XProtect Management Server: Online -> Failed (resources)
 00:33:04.064755 state resource/Milestone XProtect Event Server: Online -> Offline (provider-lost)
-00:33:04.064755 work resource/Milestone XProtect Event Server [node/Cluster2]: working -> not working (terminated)
 00:33:04.064755 count group/Milestone XProtect Management Server: 2 -> allowed (FailoverThreshold) = 2
 00:33:04.064755 event node/Cluster2 [group/Milestone XProtect Management Server]: Operational info -> - (failover of the role) = 1153
 00:33:04.064755 state resource/Milestone XProtect Log Server: Online -> OfflinePending (take-offline)
@@ -156,6 +156,7 @@
 00:50:00.000000 action action/crash5 [resource/Milestone XProtect Management Server]: (KillService)
 00:50:00.000000 fault resource/Milestone XProtect Management Server: (KillService)
 00:50:00.000000 work resource/Milestone XProtect Management Server [node/Cluster1]: working -> not working (killed)
+00:50:00.000000 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (provider)
 00:50:03.024285 detect resource/Milestone XProtect Management Server [node/Cluster1]: (LooksAlive) = 2998024285
 00:50:03.024285 state resource/Milestone XProtect Management Server: Online -> Failed (failure)
 00:50:03.024285 event node/Cluster1 [resource/Milestone XProtect Management Server]: System error -> - (the service stopped after it was online) = 1042
@@ -164,7 +165,6 @@
 00:50:03.024285 wait resource/Milestone XProtect Management Server: (RestartDelay) = 3003524285
 00:50:03.024285 state group/Milestone XProtect Management Server: Online -> Failed (resources)
 00:50:03.024285 state resource/Milestone XProtect Event Server: Online -> Offline (provider-lost)
-00:50:03.024285 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (terminated)
 00:50:03.524285 state resource/Milestone XProtect Management Server: Failed -> OnlinePending (restart)
 00:50:03.524285 state group/Milestone XProtect Management Server: Failed -> Pending (resources)
 00:50:16.859690 state resource/Milestone XProtect Management Server: OnlinePending -> Online (call-done)
@@ -178,6 +178,7 @@
 00:53:00.000000 action action/crash6 [resource/Milestone XProtect Management Server]: (KillService)
 00:53:00.000000 fault resource/Milestone XProtect Management Server: (KillService)
 00:53:00.000000 work resource/Milestone XProtect Management Server [node/Cluster1]: working -> not working (killed)
+00:53:00.000000 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (provider)
 00:53:01.859690 detect resource/Milestone XProtect Management Server [node/Cluster1]: (LooksAlive) = 3176859690
 00:53:01.859690 state resource/Milestone XProtect Management Server: Online -> Failed (failure)
 00:53:01.859690 event node/Cluster1 [resource/Milestone XProtect Management Server]: System error -> - (the service stopped after it was online) = 1042
@@ -185,7 +186,6 @@
 00:53:01.859690 count resource/Milestone XProtect Management Server: 1 -> refused (RestartThreshold) = 1
 00:53:01.859690 state group/Milestone XProtect Management Server: Online -> Failed (resources)
 00:53:01.859690 state resource/Milestone XProtect Event Server: Online -> Offline (provider-lost)
-00:53:01.859690 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (terminated)
 00:53:01.859690 count group/Milestone XProtect Management Server: 2 -> refused (FailoverThreshold) = 2
 00:53:01.859690 event node/Cluster1 [group/Milestone XProtect Management Server]: System error -> - (the role used up its failover threshold and is left failed) = 1254
 00:53:01.859690 event node/Cluster1 [group/Milestone XProtect Management Server]: System error -> - (the role could not be brought completely online or offline) = 1205

@@ -10,9 +10,9 @@
 
 /* The members of an expectation, besides the kinds of part that have states. */
 static const char *const own_members[] = {
-    "rule",    "event", "is",    "on",       "within",  "at",      "always",   "never",
-    "atEnd",   "for",   "after", "outage",   "exactly", "atLeast", "atMost",   "about",
-    "verdict", "id",    "cites", "property", "value",   "target",  "dataLoss", "failovers"};
+    "rule",  "event",    "is",     "on",      "within",   "at",        "always", "never",   "atEnd",
+    "for",   "after",    "outage", "exactly", "atLeast",  "atMost",    "about",  "verdict", "id",
+    "cites", "property", "value",  "target",  "dataLoss", "failovers", "limit"};
 
 /* The kinds of subject: those of part, and three without states. */
 enum { SUBJECT_RULE = CS_PART_KINDS, SUBJECT_EVENT, SUBJECT_TARGET, SUBJECT_KINDS };
@@ -610,7 +610,7 @@ static void read_expectation(struct cs_scenario_reader *s, const cJSON *item,
         return;
     }
     if (kind == SUBJECT_TARGET) {
-        static const char *const members[] = {"target", "is"};
+        static const char *const members[] = {"target", "is", "limit"};
         refuse_others(s, item, "a target", members, CS_LEN(members));
         cs_read_missed_target(s, item, expectation);
         return;

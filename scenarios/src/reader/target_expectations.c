@@ -181,6 +181,12 @@ void cs_read_missed_target(struct cs_scenario_reader *s, const cJSON *item,
     } else if (cs_read_choice(s->reader, is, "the verdict on a target", states, 1, &choice)) {
         expectation->form = "missed";
     }
+    static const char *const limits[] = {"LongestOutage", "DataLoss"};
+    const cJSON *limit = cs_json_member(item, "limit");
+    if (limit != NULL && cs_read_choice(s->reader, limit, "the limit of a target", limits,
+                                        CS_LEN(limits), &choice)) {
+        expectation->to = limits[choice];
+    }
     for (int i = 0; i < design->n_targets; i++) {
         const char *subject = design->targets[i].subject;
         names[i] = strchr(subject, '/') + 1;

@@ -3,7 +3,8 @@
 00:10:00.000000 fault controller/A: (FailController)
 00:15:00.000000 action action/second [controller/B]: (FailController)
 00:15:00.000000 fault controller/B: (FailController)
-00:15:00.000000 work resource/App Disk [node/N1]: working -> not working (path)
+00:15:15.000000 work resource/App Disk [node/N1]: working -> not working (path)
+00:15:15.000000 work resource/App Service [node/N1]: working -> not working (provider)
 00:15:23.852915 detect resource/App Disk [node/N1]: (LooksAlive) = 918852915
 00:15:23.852915 state resource/App Disk: Online -> Failed (failure)
 00:15:23.852915 event node/N1 [resource/App Disk]: System error -> - (a resource of a role failed) = 1069
@@ -11,7 +12,6 @@
 00:15:23.852915 wait resource/App Disk: (RestartDelay) = 924352915
 00:15:23.852915 state group/App: Online -> Failed (resources)
 00:15:23.852915 state resource/App Service: Online -> Offline (provider-lost)
-00:15:23.852915 work resource/App Service [node/N1]: working -> not working (terminated)
 00:15:24.352915 state resource/App Disk: Failed -> OnlinePending (restart)
 00:15:24.352915 state group/App: Failed -> Pending (resources)
 00:15:27.915155 state resource/App Disk: OnlinePending -> Failed (call-done)

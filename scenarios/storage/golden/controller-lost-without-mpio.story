@@ -1,8 +1,10 @@
 # A golden story: clustersim test compares it with the run, and --update writes it.
 00:10:00.000000 action action/fail [controller/A]: (FailController)
 00:10:00.000000 fault controller/A: (FailController)
-00:10:00.000000 work resource/Cluster Disk 1 [node/Cluster1]: working -> not working (path)
-00:10:00.000000 work resource/Cluster Disk 2 [node/Cluster1]: working -> not working (path)
+00:10:15.000000 work resource/Cluster Disk 1 [node/Cluster1]: working -> not working (path)
+00:10:15.000000 work resource/Cluster Disk 2 [node/Cluster1]: working -> not working (path)
+00:10:15.000000 work resource/SQL Server [node/Cluster1]: working -> not working (provider)
+00:10:15.000000 work resource/SQL Server Agent [node/Cluster1]: working -> not working (provider)
 00:11:03.290800 detect resource/Cluster Disk 2 [node/Cluster1]: (LooksAlive) = 658290800
 00:11:03.290800 state resource/Cluster Disk 2: Online -> Failed (failure)
 00:11:03.290800 event node/Cluster1 [resource/Cluster Disk 2]: System error -> - (a resource of a role failed) = 1069
@@ -10,9 +12,7 @@
 00:11:03.290800 wait resource/Cluster Disk 2: (RestartDelay) = 663790800
 00:11:03.290800 state group/SQL Server (SQLCLUSTER): Online -> Failed (resources)
 00:11:03.290800 state resource/SQL Server: Online -> Offline (provider-lost)
-00:11:03.290800 work resource/SQL Server [node/Cluster1]: working -> not working (terminated)
 00:11:03.290800 state resource/SQL Server Agent: Online -> Offline (provider-lost)
-00:11:03.290800 work resource/SQL Server Agent [node/Cluster1]: working -> not working (terminated)
 00:11:03.440558 detect resource/Cluster Disk 1 [node/Cluster1]: (LooksAlive) = 658440558
 00:11:03.440558 state resource/Cluster Disk 1: Online -> Failed (failure)
 00:11:03.440558 event node/Cluster1 [resource/Cluster Disk 1]: System error -> - (a resource of a role failed) = 1069

@@ -2,6 +2,8 @@
 00:10:00.000000 action action/path [disk/Data]: - -> for Cluster1 (FailPath)
 00:10:00.000000 fault disk/Data [node/Cluster1]: (FailPath)
 00:10:00.000000 work resource/Cluster Disk 2 [node/Cluster1]: working -> not working (path)
+00:10:00.000000 work resource/SQL Server [node/Cluster1]: working -> not working (provider)
+00:10:00.000000 work resource/SQL Server Agent [node/Cluster1]: working -> not working (provider)
 00:10:03.290800 detect resource/Cluster Disk 2 [node/Cluster1]: (LooksAlive) = 598290800
 00:10:03.290800 state resource/Cluster Disk 2: Online -> Failed (failure)
 00:10:03.290800 event node/Cluster1 [resource/Cluster Disk 2]: System error -> - (a resource of a role failed) = 1069
@@ -9,9 +11,7 @@
 00:10:03.290800 wait resource/Cluster Disk 2: (RestartDelay) = 603790800
 00:10:03.290800 state group/SQL Server (SQLCLUSTER): Online -> Failed (resources)
 00:10:03.290800 state resource/SQL Server: Online -> Offline (provider-lost)
-00:10:03.290800 work resource/SQL Server [node/Cluster1]: working -> not working (terminated)
 00:10:03.290800 state resource/SQL Server Agent: Online -> Offline (provider-lost)
-00:10:03.290800 work resource/SQL Server Agent [node/Cluster1]: working -> not working (terminated)
 00:10:03.790800 state resource/Cluster Disk 2: Failed -> OnlinePending (restart)
 00:10:03.790800 state group/SQL Server (SQLCLUSTER): Failed -> Pending (resources)
 00:10:06.821135 state resource/Cluster Disk 2: OnlinePending -> Failed (call-done)

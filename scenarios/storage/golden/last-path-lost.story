@@ -1,18 +1,16 @@
 # A golden story: clustersim test compares it with the run, and --update writes it.
 00:10:00.000000 action action/controller [controller/A]: (FailController)
 00:10:00.000000 fault controller/A: (FailController)
-00:10:00.000000 work resource/Cluster Disk 1 [node/Cluster1]: working -> not working (path)
-00:10:00.000000 work resource/Cluster Disk 2 [node/Cluster1]: working -> not working (path)
-00:10:15.000000 work resource/Cluster Disk 1 [node/Cluster1]: not working -> working (path)
-00:10:15.000000 work resource/Cluster Disk 2 [node/Cluster1]: not working -> working (path)
 00:12:00.000000 action action/cable [interface/Cluster1 - iSCSI 2]: (PullCable)
 00:12:00.000000 fault interface/Cluster1 - iSCSI 2: (PullCable)
-00:12:00.000000 work resource/Cluster Disk 1 [node/Cluster1]: working -> not working (path)
-00:12:00.000000 work resource/Cluster Disk 2 [node/Cluster1]: working -> not working (path)
 00:12:00.000000 state interface/Cluster1 - iSCSI 2: Up -> Failed (interface)
 00:12:00.000000 event node/Cluster1 [interface/Cluster1 - iSCSI 2]: System error -> - (the interface failed) = 1127
 00:12:00.000000 state network/iSCSI 2: Up -> Partitioned (network)
 00:12:00.000000 event node/Cluster1 [network/iSCSI 2]: System error -> - (some nodes cannot communicate over this network) = 1129
+00:12:15.000000 work resource/Cluster Disk 1 [node/Cluster1]: working -> not working (path)
+00:12:15.000000 work resource/Cluster Disk 2 [node/Cluster1]: working -> not working (path)
+00:12:15.000000 work resource/SQL Server [node/Cluster1]: working -> not working (provider)
+00:12:15.000000 work resource/SQL Server Agent [node/Cluster1]: working -> not working (provider)
 00:12:38.290800 detect resource/Cluster Disk 2 [node/Cluster1]: (LooksAlive) = 753290800
 00:12:38.290800 state resource/Cluster Disk 2: Online -> Failed (failure)
 00:12:38.290800 event node/Cluster1 [resource/Cluster Disk 2]: System error -> - (a resource of a role failed) = 1069
@@ -20,9 +18,7 @@
 00:12:38.290800 wait resource/Cluster Disk 2: (RestartDelay) = 758790800
 00:12:38.290800 state group/SQL Server (SQLCLUSTER): Online -> Failed (resources)
 00:12:38.290800 state resource/SQL Server: Online -> Offline (provider-lost)
-00:12:38.290800 work resource/SQL Server [node/Cluster1]: working -> not working (terminated)
 00:12:38.290800 state resource/SQL Server Agent: Online -> Offline (provider-lost)
-00:12:38.290800 work resource/SQL Server Agent [node/Cluster1]: working -> not working (terminated)
 00:12:38.440558 detect resource/Cluster Disk 1 [node/Cluster1]: (LooksAlive) = 753440558
 00:12:38.440558 state resource/Cluster Disk 1: Online -> Failed (failure)
 00:12:38.440558 event node/Cluster1 [resource/Cluster Disk 1]: System error -> - (a resource of a role failed) = 1069

@@ -1,7 +1,6 @@
 # A golden story: clustersim test compares it with the run, and --update writes it.
 00:10:00.000000 action action/fail [network/iSCSI 1]: (FailNetwork)
 00:10:00.000000 fault network/iSCSI 1: (FailNetwork)
-00:10:00.000000 work resource/App Disk [node/N1]: working -> not working (path)
 00:10:00.000000 state interface/N1 - iSCSI 1: Up -> Failed (interface)
 00:10:00.000000 event node/N1 [interface/N1 - iSCSI 1]: System error -> - (the interface failed) = 1127
 00:10:00.000000 state interface/N2 - iSCSI 1: Up -> Failed (interface)
@@ -10,4 +9,3 @@
 00:10:00.000000 event node/N1 [interface/N3 - iSCSI 1]: System error -> - (the interface failed) = 1127
 00:10:00.000000 state network/iSCSI 1: Up -> Down (network)
 00:10:00.000000 event node/N1 [network/iSCSI 1]: System error -> - (no node can use this network) = 1130
-00:10:15.000000 work resource/App Disk [node/N1]: not working -> working (path)

@@ -2,7 +2,7 @@
 00:10:00.000000 action action/first [node/Cluster1]: - -> http://MILESTONE (Configure-Server)
 00:10:00.000000 step action/first [node/Cluster1]: (the Server Configurator stops the services on the machine) = 8356341
 00:10:08.356341 work resource/Milestone XProtect Management Server [node/Cluster1]: working -> not working (stopped)
-00:10:08.356341 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (stopped)
+00:10:08.356341 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (provider)
 00:10:08.356341 work resource/Milestone XProtect Log Server [node/Cluster1]: working -> not working (stopped)
 00:10:08.356341 work resource/Milestone XProtect Data Collector Server [node/Cluster1]: working -> not working (stopped)
 00:10:08.356341 step action/first [node/Cluster1]: (the Server Configurator applies the change) = 22666711
@@ -118,7 +118,7 @@
 00:18:00.000000 action action/second [node/Cluster1]: - -> http://MILESTONE (Configure-Server)
 00:18:00.000000 step action/second [node/Cluster1]: (the Server Configurator stops the services on the machine) = 12742595
 00:18:12.742595 work resource/Milestone XProtect Management Server [node/Cluster1]: working -> not working (stopped)
-00:18:12.742595 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (stopped)
+00:18:12.742595 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (provider)
 00:18:12.742595 work resource/Milestone XProtect Log Server [node/Cluster1]: working -> not working (stopped)
 00:18:12.742595 work resource/Milestone XProtect Data Collector Server [node/Cluster1]: working -> not working (stopped)
 00:18:12.742595 step action/second [node/Cluster1]: (the Server Configurator applies the change) = 48908364

@@ -2,7 +2,7 @@
 00:10:00.000000 action action/configure [node/Cluster1]: - -> http://MILESTONE (Configure-Server)
 00:10:00.000000 step action/configure [node/Cluster1]: (the Server Configurator stops the services on the machine) = 16075721
 00:10:16.075721 work resource/Milestone XProtect Management Server [node/Cluster1]: working -> not working (stopped)
-00:10:16.075721 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (stopped)
+00:10:16.075721 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (provider)
 00:10:16.075721 work resource/Milestone XProtect Log Server [node/Cluster1]: working -> not working (stopped)
 00:10:16.075721 work resource/Milestone XProtect Data Collector Server [node/Cluster1]: working -> not working (stopped)
 00:10:16.075721 step action/configure [node/Cluster1]: (the Server Configurator applies the change) = 17839123

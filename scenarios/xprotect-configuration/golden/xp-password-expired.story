@@ -5,6 +5,7 @@
 00:20:00.000000 action action/kill [resource/Milestone XProtect Management Server]: (KillService)
 00:20:00.000000 fault resource/Milestone XProtect Management Server: (KillService)
 00:20:00.000000 work resource/Milestone XProtect Management Server [node/Cluster1]: working -> not working (killed)
+00:20:00.000000 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (provider)
 00:20:00.000000 state component/Management Server on Cluster1: Running -> Stopped (stop)
 00:20:00.000000 work client/Log in: working -> not working (no Management Server that works answers at its address)
 00:20:00.000000 work client/Log in by external provider: working -> not working (no Management Server that works answers at its address)
@@ -32,7 +33,6 @@
 00:20:02.978018 wait resource/Milestone XProtect Management Server: (RestartDelay) = 1203478018
 00:20:02.978018 state group/Milestone XProtect Management Server: Online -> Failed (resources)
 00:20:02.978018 state resource/Milestone XProtect Event Server: Online -> Offline (provider-lost)
-00:20:02.978018 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (terminated)
 00:20:02.978018 state component/Event Server on Cluster1: Waiting -> Stopped (stop)
 00:20:03.478018 state resource/Milestone XProtect Management Server: Failed -> OnlinePending (restart)
 00:20:03.478018 state group/Milestone XProtect Management Server: Failed -> Pending (resources)

@@ -4,7 +4,7 @@
 00:06:00.000000 action action/register0 [node/Cluster1]: - -> http://MILESTONE (Configure-Server)
 00:06:00.000000 step action/register0 [node/Cluster1]: (the Server Configurator stops the services on the machine) = 11641120
 00:06:11.641120 work resource/Milestone XProtect Management Server [node/Cluster1]: working -> not working (stopped)
-00:06:11.641120 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (stopped)
+00:06:11.641120 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (provider)
 00:06:11.641120 work resource/Milestone XProtect Log Server [node/Cluster1]: working -> not working (stopped)
 00:06:11.641120 work resource/Milestone XProtect Data Collector Server [node/Cluster1]: working -> not working (stopped)
 00:06:11.641120 step action/register0 [node/Cluster1]: (the Server Configurator applies the change) = 30215477

@@ -217,7 +217,7 @@
 01:39:00.000000 action action/register2 [node/Cluster2]: - -> http://MILESTONE (Configure-Server)
 01:39:00.000000 step action/register2 [node/Cluster2]: (the Server Configurator stops the services on the machine) = 12597272
 01:39:12.597272 work resource/Milestone XProtect Management Server [node/Cluster2]: working -> not working (stopped)
-01:39:12.597272 work resource/Milestone XProtect Event Server [node/Cluster2]: working -> not working (stopped)
+01:39:12.597272 work resource/Milestone XProtect Event Server [node/Cluster2]: working -> not working (provider)
 01:39:12.597272 work resource/Milestone XProtect Log Server [node/Cluster2]: working -> not working (stopped)
 01:39:12.597272 work resource/Milestone XProtect Data Collector Server [node/Cluster2]: working -> not working (stopped)
 01:39:12.597272 step action/register2 [node/Cluster2]: (the Server Configurator applies the change) = 17055194

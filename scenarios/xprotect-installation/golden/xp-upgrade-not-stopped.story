@@ -2,7 +2,7 @@
 00:10:00.000000 action action/out1 [node/Cluster1]: (Uninstall-ManagementServer)
 00:10:00.000000 step action/out1 [node/Cluster1]: (the services are stopped and removed) = 169812683
 00:12:49.812683 work resource/Milestone XProtect Management Server [node/Cluster1]: working -> not working (removed)
-00:12:49.812683 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (removed)
+00:12:49.812683 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (provider)
 00:12:49.812683 work resource/Milestone XProtect Log Server [node/Cluster1]: working -> not working (removed)
 00:12:49.812683 work resource/Milestone XProtect Data Collector Server [node/Cluster1]: working -> not working (removed)
 00:12:49.812683 state component/Management Server on Cluster1: Running -> Stopped (stop)
@@ -143,7 +143,7 @@
 00:25:00.000000 action action/out2 [node/Cluster2]: (Uninstall-ManagementServer)
 00:25:00.000000 step action/out2 [node/Cluster2]: (the services are stopped and removed) = 199684670
 00:28:19.684670 work resource/Milestone XProtect Management Server [node/Cluster2]: working -> not working (removed)
-00:28:19.684670 work resource/Milestone XProtect Event Server [node/Cluster2]: working -> not working (removed)
+00:28:19.684670 work resource/Milestone XProtect Event Server [node/Cluster2]: working -> not working (provider)
 00:28:19.684670 work resource/Milestone XProtect Log Server [node/Cluster2]: working -> not working (removed)
 00:28:19.684670 work resource/Milestone XProtect Data Collector Server [node/Cluster2]: working -> not working (removed)
 00:28:19.684670 state component/Management Server on Cluster2: Running -> Stopped (stop)

@@ -177,7 +177,7 @@
 01:36:00.000000 action action/register1 [node/Cluster1]: - -> http://MILESTONE (Configure-Server)
 01:36:00.000000 step action/register1 [node/Cluster1]: (the Server Configurator stops the services on the machine) = 19032823
 01:36:19.032823 work resource/Milestone XProtect Management Server [node/Cluster1]: working -> not working (stopped)
-01:36:19.032823 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (stopped)
+01:36:19.032823 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (provider)
 01:36:19.032823 work resource/Milestone XProtect Log Server [node/Cluster1]: working -> not working (stopped)
 01:36:19.032823 work resource/Milestone XProtect Data Collector Server [node/Cluster1]: working -> not working (stopped)
 01:36:19.032823 step action/register1 [node/Cluster1]: (the Server Configurator applies the change) = 16512411

@@ -2,6 +2,7 @@
 00:10:00.000000 action action/hang [resource/SQL Server]: (HangService)
 00:10:00.000000 fault resource/SQL Server: (HangService)
 00:10:00.000000 work resource/SQL Server [node/Cluster1]: working -> not working (hung)
+00:10:00.000000 work resource/SQL Server Agent [node/Cluster1]: working -> not working (provider)
 00:10:00.000000 state component/Management Server on Cluster1: Running -> Waiting (need-lost)
 00:10:00.000000 work client/Log in: working -> not working (no Management Server that works answers at its address)
 00:10:00.000000 work client/Log in by external provider: working -> not working (no Management Server that works answers at its address)
@@ -34,7 +35,6 @@
 00:10:23.052049 wait resource/SQL Server: (RestartDelay) = 623552049
 00:10:23.052049 state group/SQL Server (SQLCLUSTER): Online -> Failed (resources)
 00:10:23.052049 state resource/SQL Server Agent: Online -> Offline (provider-lost)
-00:10:23.052049 work resource/SQL Server Agent [node/Cluster1]: working -> not working (terminated)
 00:10:23.052049 state database/Surveillance: ONLINE -> OFFLINE (instance-ended)
 00:10:23.052049 state database/Surveillance_IDP: ONLINE -> OFFLINE (instance-ended)
 00:10:23.052049 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)

@@ -2,6 +2,7 @@
 00:10:00.000000 action action/kill1 [resource/SQL Server]: (KillService)
 00:10:00.000000 fault resource/SQL Server: (KillService)
 00:10:00.000000 work resource/SQL Server [node/Cluster1]: working -> not working (killed)
+00:10:00.000000 work resource/SQL Server Agent [node/Cluster1]: working -> not working (provider)
 00:10:00.000000 state database/Surveillance: ONLINE -> OFFLINE (instance-ended)
 00:10:00.000000 state database/Surveillance_IDP: ONLINE -> OFFLINE (instance-ended)
 00:10:00.000000 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)
@@ -38,7 +39,6 @@
 00:10:01.670506 wait resource/SQL Server: (RestartDelay) = 602170506
 00:10:01.670506 state group/SQL Server (SQLCLUSTER): Online -> Failed (resources)
 00:10:01.670506 state resource/SQL Server Agent: Online -> Offline (provider-lost)
-00:10:01.670506 work resource/SQL Server Agent [node/Cluster1]: working -> not working (terminated)
 00:10:02.170506 state resource/SQL Server: Failed -> OnlinePending (restart)
 00:10:02.170506 state group/SQL Server (SQLCLUSTER): Failed -> Pending (resources)
 00:10:22.139177 state resource/SQL Server: OnlinePending -> Online (call-done)
@@ -97,6 +97,7 @@
 00:20:00.000000 action action/kill2 [resource/SQL Server]: (KillService)
 00:20:00.000000 fault resource/SQL Server: (KillService)
 00:20:00.000000 work resource/SQL Server [node/Cluster1]: working -> not working (killed)
+00:20:00.000000 work resource/SQL Server Agent [node/Cluster1]: working -> not working (provider)
 00:20:00.000000 state database/Surveillance: ONLINE -> OFFLINE (instance-ended)
 00:20:00.000000 state database/Surveillance_IDP: ONLINE -> OFFLINE (instance-ended)
 00:20:00.000000 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)
@@ -132,7 +133,6 @@
 00:20:02.139177 count resource/SQL Server: 1 -> refused (RestartThreshold) = 1
 00:20:02.139177 state group/SQL Server (SQLCLUSTER): Online -> Failed (resources)
 00:20:02.139177 state resource/SQL Server Agent: Online -> Offline (provider-lost)
-00:20:02.139177 work resource/SQL Server Agent [node/Cluster1]: working -> not working (terminated)
 00:20:02.139177 count group/SQL Server (SQLCLUSTER): 1 -> allowed (FailoverThreshold) = 1
 00:20:02.139177 event node/Cluster1 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (failover of the role) = 1153
 00:20:02.139177 state resource/SQL Network Name (SQL2016Cluster): Online -> OfflinePending (take-offline)

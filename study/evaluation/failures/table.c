@@ -316,7 +316,7 @@ struct cs_weak_search *cs_weak_search_begin(struct cs_arena *arena,
     search->arena = arena;
     search->scenario = calm;
     search->runs = runs;
-    search->catalogue = cs_catalogue_of(arena, calm->design);
+    search->catalogue = cs_possible_failures_of(arena, calm->design);
     list_services(search);
     list_failures(search);
     find_kin(search);

@@ -235,14 +235,15 @@ Test(campaign, a_wait_for_the_operator_is_as_long_as_the_reaction_and_is_cross_c
 Test(campaign, the_cross_check_is_right_for_many_nodes_and_recording_servers)
 {
     /* Minutes a year, by the default failures: hardware 116 and the site's power 9.25; crashes of
-     * a recording server 2.2; its volume 13.6; starts and restarts a few more.
+     * a recording server 2.2; its volume 13.6, its cable 26.5 and its network 18.3; starts and
+     * restarts a few more.
      */
     struct outcome *outcome = shell(
         "@ init design --template xprotect --recording-servers 12 --nodes $(seq -s , -f N%g 9) | "
         "@ campaign - --years 20 --method plain --json | jq -e '"
         "def minutes($kind): [.services[] | select(.id | startswith($kind)) | "
         ".exactDowntimeYear_us / 6e7]; "
-        "(minutes(\"client/Recording\") | length == 12 and min > 141 and max < 143) and "
+        "(minutes(\"client/Recording\") | length == 12 and min > 185.8 and max < 187.8) and "
         "(minutes(\"node/\") | length == 9 and min > 125.5 and max < 127)'");
     cr_expect_eq(outcome->status, 0, "%s%s", outcome->out, outcome->err);
     free(outcome);

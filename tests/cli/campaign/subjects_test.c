@@ -56,11 +56,11 @@ Test(subjects, servers_with_standbys_are_not_pooled_across_rooms)
     expect_has(
         INIT("d.json", LOPSIDED "--standby-pool 4") "@ campaign d.json" ROOM_FAILURES IS_WORST, 0,
         "true");
-    expect_has("@ campaign d.json --quiet --width 999" ROOM_FAILURES, 0,
+    expect_has("@ campaign d.json --quiet --width 999" ROOM_FAILURES, 1,
                "Recording on REC1 or REC3 misses its target");
     expect_has("@ campaign d.json --quiet --width 999 --service "
                "'client/Recording, Recording Server REC2'" ROOM_FAILURES,
-               0, "Availability of recording on REC2 or REC4: 99.999");
+               1, "Availability of recording on REC2 or REC4: 99.999");
 }
 
 Test(subjects, servers_that_get_no_standby_in_time_are_a_class)
@@ -77,11 +77,11 @@ Test(subjects, standbys_are_recommended_only_if_they_help_the_worst_servers)
     "@ campaign d.json --years 100 --width 999 --target Recording=99.999% --set 'Failures={"       \
     "\"Defaults\":false,\"RoomFailure\":{\"Every\":\"exponential(1y)\",\"Repair\":\"1h\"}}' "      \
     "--set ForcingDelay=never --details"
-    expect_lacks(INIT("d.json", LOPSIDED "--standby-pool 1") ADVISE, 0, "misses its target",
+    expect_lacks(INIT("d.json", LOPSIDED "--standby-pool 1") ADVISE, 1, "misses its target",
                  "Effect");
     expect_has("rm d.json; " INIT("d.json", "--rooms 2 --recording-servers 4 --standby-pool 2")
                    ADVISE,
-               0, "Effect    Recording (worst server): 2 min ");
+               1, "Effect    Recording (worst server): 2 min ");
 }
 
 /* Each room has three servers, and two standbys outside of it. REC5 and REC6 come last. */
@@ -127,7 +127,9 @@ Test(subjects, the_interval_knows_how_servers_fail_together)
 
 Test(subjects, one_rare_target_does_not_blur_the_others)
 {
-#define METHOD "@ campaign d.json --years 100 --json --target Recording=99.99%"
+#define METHOD                                                                                     \
+    "@ campaign d.json --years 100 --json --target Recording=99.99% --set "                        \
+    "Failures.NetworkFailure.Every=never"
     expect_has(INIT("d.json", "--recording-servers 2 --failover-recording-servers 2") METHOD
                " | jq -r .method",
                0, "splitting");

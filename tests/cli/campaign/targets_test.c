@@ -15,10 +15,10 @@ Test(years_targets, are_the_headline_of_a_campaign)
 {
     expect_has("@ campaign " GUIDE YEARS "--target 'Log in=99%'", 0,
                "Log-in meets its target of 99 %: 4 h ", "  Met\n");
-    expect_has("@ campaign " GUIDE YEARS "--target 'Log in=99.99%' --target 'API=99.99%'", 0,
+    expect_has("@ campaign " GUIDE YEARS "--target 'Log in=99.99%' --target 'API=99.99%'", 1,
                "Log-in misses its target of 99.99 %: 4 h ", " Both targets missed.",
                "  Missed by 3 h ");
-    expect_has("@ campaign " GUIDE YEARS "--target 'Log in=99.95%' --method plain", 0,
+    expect_has("@ campaign " GUIDE YEARS "--target 'Log in=99.95%' --method plain", 4,
                "Log-in is too close to its target of 99.95 % to decide: ",
                " simulated years would decide.", "  Undecided\n");
     expect_has("@ campaign " GUIDE YEARS "--target 'Log in=99.9%'", 0,
@@ -26,7 +26,7 @@ Test(years_targets, are_the_headline_of_a_campaign)
     /* the one that is missed, whatever the campaign is about */
     expect_has("@ campaign " GUIDE YEARS
                "--target 'Log in=99%' --target 'Mobile and web=99.99%' --width 200",
-               0, "Mobile and web access misses its target of 99.99 %: ", "1 of 2 targets missed.");
+               1, "Mobile and web access misses its target of 99.99 %: ", "1 of 2 targets missed.");
 }
 
 /* The design's short form, and both kinds of targets in any order. */
@@ -39,10 +39,10 @@ Test(years_targets, of_both_kinds_stand_together)
         "@ campaign " GUIDE YEARS
         "--set 'Targets={\"Log in\":\"5m\"}' --target 'Log in=99.99%' --details"};
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i += SIZED(1, 3)) {
-        expect_has(commands[i], 0, "\nBoth targets missed ", "  99.99 %  Missed by ",
+        expect_has(commands[i], 1, "\nBoth targets missed ", "  99.99 %  Missed by ",
                    "  Missed in ", "  outages up to 5 min  ");
     }
-    expect_has("@ campaign " GUIDE YEARS "--target 'Log in=5m'", 0,
+    expect_has("@ campaign " GUIDE YEARS "--target 'Log in=5m'", 1,
                " last longer than the target of 5 min.\n", "  Outages per");
     /* a target that is met doesn't hide one that is missed */
     expect_has("@ campaign " GUIDE YEARS
@@ -55,7 +55,7 @@ Test(years_targets, of_both_kinds_stand_together)
 Test(years_targets, can_differ_by_type_of_failure)
 {
     expect_has("@ campaign " GUIDE YEARS "--target 'Log in=5m, storage 1d' --details --width 999",
-               0, "  outages up to 5 min  ", "  outages up to 1 d (storage failure)  ");
+               1, "  outages up to 5 min  ", "  outages up to 1 d (storage failure)  ");
     struct outcome *outcome = shell(
         "share() { @ campaign " GUIDE YEARS "--json --target \"$1\" | "
         "jq -c '.targets[0] | [.longerShare, .longestOutageAfter_us.storage, .dataLoss_us, "
@@ -169,9 +169,8 @@ Test(years_targets, a_rare_miss_says_whether_a_single_failure_has_it)
         "for rest in 'Recording=node_10m --set Failures.ComputerHardware.Every=365d' "
         "'Recording=site_10m --set Failures.SitePower.Every=36500d'; do set -- $rest; "
         "@ campaign d.json --years 2000 --method plain --target \"$(echo $1 | tr _ ' ')\" $2 $3 | "
-        "tr -s '\\n ' ' ' | grep -o 'misses its target\\|but only when\\|Missed only when'; done");
-    cr_expect_str_eq(outcome->out,
-                     "misses its target\nbut only when\nMissed only when\nmisses its target\n",
-                     "%s%s", outcome->out, outcome->err);
+        "tr -s '\\n ' ' ' | grep -o 'misses its target\\|meets its target\\|Rarer events'; done");
+    cr_expect_str_eq(outcome->out, "meets its target\nRarer events\nmisses its target\n", "%s%s",
+                     outcome->out, outcome->err);
     free(outcome);
 }

@@ -162,8 +162,10 @@ Test(doctored, a_service_that_is_still_lost)
 
 Test(doctored, not_affected_and_met)
 {
-    begin(GUIDE "--fault 'PowerLoss REC2' --fault 'FailNetwork Public' --until 11m "
-                "--fault 'RepairNetwork Public after 0s' --target Recording=10s");
+    begin(GUIDE
+          "--fault 'PowerLoss REC2' --fault 'FailNetwork Public' --until 11m "
+          "--fault 'RepairNetwork Public after 0s' --target Recording=10s "
+          "--set 'Networks[+]={Name:Cameras,Interfaces:[]}' --set XProtect.CameraNetwork=Cameras");
     set_text(summary(), "notAffected", "Recording on both servers");
     expect_finding("unaffected: Recording");
     set_text(summary(), "notAffected", "Live and playback");

@@ -106,7 +106,8 @@ static void check_verdict(struct evidence *evidence, const struct service *servi
     bool is_open = service->lasts || has_pending_token(evidence->facts, service);
     require(evidence, !says_met || (!is_missed && !is_open), "met: %s does not meet its target",
             service->id);
-    require(evidence, !says_missed || is_missed, "met: %s does not miss its target", service->id);
+    require(evidence, !says_missed || is_missed || is_partly_lost(evidence->facts, service),
+            "met: %s does not miss its target", service->id);
 }
 
 /* A row of the summary, or of the table of all services. */
@@ -123,6 +124,9 @@ static void check_row(struct evidence *evidence, const cJSON *row)
         require(evidence, states_span(figure, number_in(advice, "after_us")),
                 "time: the procedure does not take %s", figure);
         return;
+    }
+    if (is(result, "Not tested") && figure[0] == '\0') {
+        return; /* another row has the outage */
     }
     check_verdict(evidence, service, is(result, "Met"), begins(result, "Missed by"));
     bool is_of_target = member(row, "affected") == NULL && result[0] != '\0';
@@ -270,8 +274,7 @@ static void check_ending(struct evidence *evidence, const cJSON *summary)
             "return: the story ends before all services are back");
 }
 
-/* Cameras are not simulated: that recording survives the clients' network is an assumption, unless
- * the design names their network. */
+/* If recording survives the network of the clients, the summary names that of the cameras. */
 static void check_camera_network(struct evidence *evidence, const cJSON *summary)
 {
     const struct facts *facts = evidence->facts;
@@ -285,16 +288,16 @@ static void check_camera_network(struct evidence *evidence, const cJSON *summary
             is_assumed = is_assumed || (is(network->kind, "declare") && network->value == 3 &&
                                         is(network->subject, fault->subject));
         }
-        has_basis = has_basis || is(fault->what, "cameras-on");
+        has_basis = has_basis ||
+                    (is(fault->what, "cameras-on") && begins(fault->subject, "cluster/"));
     }
     const cJSON *notice = NULL;
     cJSON_ArrayForEach(notice, member(summary, "notices"))
     {
         is_assumed = is_assumed &&
-                     strstr(text_in(notice, "text"),
-                            has_basis ? "the cameras use network" : "cameras do not use") == NULL;
+                     strstr(text_in(notice, "text"), "the cameras use network") == NULL;
     }
-    require(evidence, !is_assumed || family_of(facts, "Recording").unhurt == 0,
+    require(evidence, !is_assumed || !has_basis || family_of(facts, "Recording").unhurt == 0,
             "unaffected: the network of the cameras is assumed, and nobody says so");
 }
 

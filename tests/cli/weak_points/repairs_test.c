@@ -75,10 +75,8 @@ Test(weak_repairs, a_limit_that_is_met_states_the_longest_outage_and_its_target)
 
 Test(weak_repairs, a_failure_without_a_rate_is_judged_by_its_repair_time)
 {
-    expect_is(WITH("1h", QUICK_DISKS " | .Failures.LogFull.Repair = \"20h\"") "verdict storage 21h "
-                                                                              ".verdict\n"
-                                                                              "verdict storage 19h "
-                                                                              ".verdict",
+    expect_is(WITH("1h", " | .Failures.LogFull.Repair = \"20d\"") "verdict software 21d .verdict\n"
+                                                                  "verdict software 19d .verdict",
               0, "met\nmissed\n");
 }
 

@@ -2,6 +2,8 @@
 00:10:00.000000 action action/split1 [network/Public]: (FailNetwork)
 00:10:00.000000 fault network/Public: (FailNetwork)
 00:10:00.000000 work resource/App IP [node/N1]: working -> not working (link)
+00:10:00.000000 work resource/App Name [node/N1]: working -> not working (provider)
+00:10:00.000000 work resource/App Service [node/N1]: working -> not working (provider)
 00:10:00.000000 state interface/N1 - Public: Up -> Failed (interface)
 00:10:00.000000 event node/N1 [interface/N1 - Public]: System error -> - (the interface failed) = 1127
 00:10:00.000000 state interface/N2 - Public: Up -> Failed (interface)
@@ -35,9 +37,7 @@
 00:10:04.070053 wait resource/App IP: (RestartDelay) = 604570053
 00:10:04.070053 state group/App: Online -> Failed (resources)
 00:10:04.070053 state resource/App Name: Online -> Offline (provider-lost)
-00:10:04.070053 work resource/App Name [node/N1]: working -> not working (terminated)
 00:10:04.070053 state resource/App Service: Online -> Offline (provider-lost)
-00:10:04.070053 work resource/App Service [node/N1]: working -> not working (terminated)
 00:10:04.570053 state resource/App IP: Failed -> OnlinePending (restart)
 00:10:04.570053 state group/App: Failed -> Pending (resources)
 00:10:06.100313 state resource/App IP: OnlinePending -> Failed (call-done)

@@ -3,8 +3,6 @@
 00:01:00.000000 fault array/B: (FailArray)
 00:01:00.000000 state array/B: InStep -> Failed (failure)
 00:01:00.000000 fault target/Array: array/B -> - (FailStorage)
-00:01:00.000000 work resource/App Disk [node/N1]: working -> not working (path)
 00:01:00.000000 action action/witness [mirror-witness/Array]: (FailMirrorWitness)
 00:01:00.000000 fault mirror-witness/Array: (FailMirrorWitness)
 00:01:12.682362 repair target/Array: array/A -> - (RepairStorage)
-00:01:12.682362 work resource/App Disk [node/N1]: not working -> working (path)

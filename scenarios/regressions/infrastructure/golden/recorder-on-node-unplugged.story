@@ -5,6 +5,7 @@
 00:05:00.000000 event node/Cluster1 [interface/Cluster2 - Public]: System error -> - (the interface failed) = 1127
 00:05:00.000000 state network/Public: Up -> Partitioned (network)
 00:05:00.000000 event node/Cluster1 [network/Public]: System error -> - (some nodes cannot communicate over this network) = 1129
+00:05:00.000000 work client/Recording, Recording Server REC1 [node/Cluster2]: working -> not working (the camera network does not reach the recording server)
 00:05:20.878487 detect node/Cluster1 [node/Cluster2]: route/Cluster1 - Public | Cluster2 - Public -> - (heartbeat) = 299878487
 00:05:20.878487 detect node/Cluster2 [node/Cluster1]: route/Cluster1 - Public | Cluster2 - Public -> - (heartbeat) = 299878487
 00:05:20.878487 state route/Cluster1 - Public | Cluster2 - Public: Up -> Down (threshold)
@@ -22,6 +23,7 @@
 00:10:20.484584 detect node/Cluster2 [node/Cluster1]: route/Cluster1 - iSCSI | Cluster2 - iSCSI -> - (heartbeat) = 599484584
 00:10:20.484584 state route/Cluster1 - iSCSI | Cluster2 - iSCSI: Up -> Down (threshold)
 00:10:34.277969 state component/Failover Recording Server FOREC1 on FOREC1: Running -> StandingIn (step-in)
+00:10:34.277969 work client/Recording, Recording Server REC1 [computer/FOREC1]: not working -> working (all is there)
 00:20:00.000000 action action/a3 [interface/Cluster2 - Public]: (PlugCable)
 00:20:00.000000 repair interface/Cluster2 - Public: (PlugCable)
 00:20:00.000000 state interface/Cluster1 - Public: Up -> Unreachable (interface)

@@ -32,5 +32,6 @@
 00:10:00.000000 fault domain/F5: (CutLink)
 00:10:00.000000 work client/Log in: working -> not working (no Management Server that works answers at its address)
 00:10:00.000000 work client/Live and playback: working -> not working (a recording server is away)
+00:10:00.000000 work client/Recording [computer/C4]: working -> not working (the camera network does not reach the recording server)
 00:10:00.000000 state component/Recording Server on C4: Running -> Waiting (need-lost)
 00:10:00.000000 state component/Smart Client on C5: Running -> Waiting (need-lost)

@@ -4,6 +4,7 @@
 00:10:05.000000 action action/fault2 [resource/SQL Server]: (HangService)
 00:10:05.000000 fault resource/SQL Server: (HangService)
 00:10:05.000000 work resource/SQL Server [node/Cluster1]: working -> not working (hung)
+00:10:05.000000 work resource/SQL Server Agent [node/Cluster1]: working -> not working (provider)
 00:10:05.000000 state component/Management Server on Cluster1: Running -> Waiting (need-lost)
 00:10:05.000000 work client/Log in: working -> not working (no Management Server that works answers at its address)
 00:10:05.000000 work client/Log in by external provider: working -> not working (no Management Server that works answers at its address)
@@ -49,7 +50,6 @@
 00:15:01.670506 wait resource/SQL Server: (RestartDelay) = 902170506
 00:15:01.670506 state resource/SQL Server Agent: Online -> Failed (monitor-died)
 00:15:01.670506 event node/Cluster1 [resource/SQL Server Agent]: System error -> - (a resource of a role failed) = 1069
-00:15:01.670506 work resource/SQL Server Agent [node/Cluster1]: working -> not working (terminated)
 00:15:01.670506 count resource/SQL Server Agent: 1 -> allowed (RestartThreshold) = 1
 00:15:01.670506 wait resource/SQL Server Agent: (RestartDelay) = 902170506
 00:15:01.670506 state resource/Milestone IP Address: Online -> Failed (monitor-died)

@@ -54,11 +54,11 @@
 00:10:10.294725 event node/Cluster1 [group/SQL Server (SQLCLUSTER)]: Operational info -> - (the role is offline) = 1204
 00:10:12.000000 action action/fault2 [interface/Cluster1 - iSCSI]: (PullCable)
 00:10:12.000000 fault interface/Cluster1 - iSCSI: (PullCable)
-00:10:12.000000 work resource/Cluster Disk 1 [node/Cluster1]: working -> not working (path)
 00:10:12.000000 state interface/Cluster1 - iSCSI: Up -> Failed (interface)
 00:10:12.000000 event node/Cluster1 [interface/Cluster1 - iSCSI]: System error -> - (the interface failed) = 1127
 00:10:12.000000 state network/iSCSI: Up -> Partitioned (network)
 00:10:12.000000 event node/Cluster1 [network/iSCSI]: System error -> - (some nodes cannot communicate over this network) = 1129
+00:10:27.000000 work resource/Cluster Disk 1 [node/Cluster1]: working -> not working (path)
 00:11:13.440558 detect resource/Cluster Disk 1 [node/Cluster1]: (LooksAlive) = 668440558
 00:11:13.440558 state resource/Cluster Disk 1: Online -> Failed (failure)
 00:11:13.440558 event node/Cluster1 [resource/Cluster Disk 1]: System error -> - (a resource of a role failed) = 1069

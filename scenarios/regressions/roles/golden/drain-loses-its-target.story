@@ -5,8 +5,8 @@
 00:03:30.000000 action action/a2 [disk/D1]: - -> for N1 (FailPath)
 00:03:30.000000 fault disk/D1 [node/N1]: (FailPath)
 00:03:30.000000 work resource/R6 [node/N1]: working -> not working (path)
+00:03:30.000000 work resource/R8 [node/N1]: working -> not working (provider)
 00:03:30.000000 state resource/R8: Online -> OfflinePending (take-offline)
-00:03:30.000000 work resource/R8 [node/N1]: working -> not working (stopped)
 00:03:30.000000 state group/G3: Online -> Pending (resources)
 00:03:30.000000 owner group/G4: node/N1 -> node/N2 (Drain) = 0
 00:03:30.000000 event node/N2 [group/G4]: Operational info -> - (the role moves) = 1641

@@ -63,6 +63,7 @@
 01:12:40.000000 action action/path [disk/Data]: - -> for N2 (FailPath)
 01:12:40.000000 fault disk/Data [node/N2]: (FailPath)
 01:12:40.000000 work resource/App Disk [node/N2]: working -> not working (path)
+01:12:40.000000 work resource/App Service [node/N2]: working -> not working (provider)
 01:12:46.229147 detect resource/App Disk [node/N2]: (LooksAlive) = 4361229147
 01:12:46.229147 state resource/App Disk: Online -> Failed (failure)
 01:12:46.229147 event node/N2 [resource/App Disk]: System error -> - (a resource of a role failed) = 1069
@@ -70,7 +71,6 @@
 01:12:46.229147 wait resource/App Disk: (RestartDelay) = 4366729147
 01:12:46.229147 state group/App: Online -> Failed (resources)
 01:12:46.229147 state resource/App Service: Online -> Offline (provider-lost)
-01:12:46.229147 work resource/App Service [node/N2]: working -> not working (terminated)
 01:12:46.729147 state resource/App Disk: Failed -> OnlinePending (restart)
 01:12:46.729147 state group/App: Failed -> Pending (resources)
 01:12:47.729147 state resource/App Disk: OnlinePending -> Failed (call-done)

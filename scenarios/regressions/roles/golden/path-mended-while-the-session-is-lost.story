@@ -1,11 +1,13 @@
 # A golden story: clustersim test compares it with the run, and --update writes it.
 00:01:00.000000 action action/target [target/Array]: (FailStorage)
 00:01:00.000000 fault target/Array: (FailStorage)
-00:01:00.000000 work resource/Witness Disk [node/N1]: working -> not working (path)
 00:01:10.000000 action action/path [disk/D1]: - -> for N1 (FailPath)
 00:01:10.000000 fault disk/D1 [node/N1]: (FailPath)
+00:01:10.000000 work resource/Witness Disk [node/N1]: working -> not working (path)
 00:01:13.000000 action action/mend [disk/D1]: - -> for N1 (RepairPath)
 00:01:13.000000 repair disk/D1 [node/N1]: (RepairPath)
+00:01:13.000000 work resource/Witness Disk [node/N1]: not working -> working (path)
+00:01:15.000000 work resource/Witness Disk [node/N1]: working -> not working (path)
 00:02:02.446846 detect resource/Witness Disk [node/N1]: (LooksAlive) = 117446846
 00:02:02.446846 state resource/Witness Disk: Online -> Failed (failure)
 00:02:02.446846 event node/N1 [resource/Witness Disk]: System error -> - (a resource of a role failed) = 1069

@@ -2,6 +2,7 @@
 00:01:00.000000 action action/a1 [disk/D1]: - -> for N1 (FailPath)
 00:01:00.000000 fault disk/D1 [node/N1]: (FailPath)
 00:01:00.000000 work resource/R6 [node/N1]: working -> not working (path)
+00:01:00.000000 work resource/R8 [node/N1]: working -> not working (provider)
 00:01:03.931136 detect resource/R6 [node/N1]: (LooksAlive) = 58931136
 00:01:03.931136 state resource/R6: Online -> Failed (failure)
 00:01:03.931136 event node/N1 [resource/R6]: System error -> - (a resource of a role failed) = 1069
@@ -9,7 +10,6 @@
 00:01:03.931136 wait resource/R6: (RestartDelay) = 64431136
 00:01:03.931136 state group/G3: Online -> Failed (resources)
 00:01:03.931136 state resource/R8: Online -> Offline (provider-lost)
-00:01:03.931136 work resource/R8 [node/N1]: working -> not working (terminated)
 00:01:04.431136 state resource/R6: Failed -> OnlinePending (restart)
 00:01:04.431136 state group/G3: Failed -> Pending (resources)
 00:01:06.196058 state resource/R6: OnlinePending -> Failed (call-done)

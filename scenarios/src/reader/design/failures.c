@@ -733,6 +733,7 @@ void cs_design_read_failures(struct cs_reader *reader, const cJSON *root, struct
         const struct given *given = &f.given[i];
         const bool is_off = f.hazards[i].never && (given->entries[EVERY] != NULL ||
                                                    !cs_hazard_kinds[f.hazards[i].kind].never);
+        f.hazards[i].is_ruled_out = f.hazards[i].never && given->entries[EVERY] != NULL;
         if (!is_off && given->matches[OBSERVED] >= given->matches[EVERY]) {
             const bool has_own = given->entries[OBSERVED] != NULL || given->entries[EVERY] != NULL;
             observe(&f, has_own ? given->entries[OBSERVED] : given->experience, &f.hazards[i]);

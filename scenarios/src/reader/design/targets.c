@@ -122,16 +122,16 @@ bool cs_means_service(struct cs_reader *reader, const struct cs_design *design, 
     return is_meant(&(struct reading){.reader = reader, .design = design}, key, name);
 }
 
-/* Returns whether that discards another value. */
-static bool replace(cs_time *own, cs_time target)
+/* Sets a limit that is given, unless it `yields` to one that is there. Returns whether it did. */
+static bool replace(cs_time *own, cs_time limit, bool yields)
 {
-    const cs_time before = *own;
-    *own = target > 0 ? target : before;
-    return before > 0 && before != *own;
+    const bool replaces = limit > 0 && !(yields && *own > 0);
+    *own = replaces ? limit : *own;
+    return replaces;
 }
 
 /* Later targets for the same subject replace earlier ones, each member apart: those of a scenario
- * stand after those of its design. */
+ * stand after those of its design. A target for all recording servers yields to that for one. */
 static void set_target(struct reading *reading, const cJSON *item, const char *type,
                        const char *name, const struct cs_service_target *target)
 {
@@ -152,30 +152,24 @@ static void set_target(struct reading *reading, const cJSON *item, const char *t
                         "stores data, such as \"Recording\" or \"Configuration\".",
                         cs_quoted(reading->reader, name));
     }
-    own->loss_after = target->data_loss > 0 ? target->loss_after : own->loss_after;
-    own->loss_after_wire = own->loss_after == 0
-                               ? NULL
-                               : cs_failure_types_wire(reading->reader->arena, own->loss_after);
     const bool is_for_one = strcmp(type, "client") == 0 && strchr(name, ',') != NULL &&
                             is_named(reading, item->string, name);
     own->is_singled_out |= is_for_one;
-    bool discards = replace(&own->longest_outage, target->longest_outage);
-    discards |= replace(&own->availability, target->availability);
-    discards |= replace(&own->data_loss, target->data_loss);
+    const bool yields = own->is_singled_out && !is_for_one;
+    const bool sets_loss = replace(&own->data_loss, target->data_loss, yields);
+    const bool sets_outage = replace(&own->longest_outage, target->longest_outage, yields);
+    (void)replace(&own->availability, target->availability, yields);
+    own->loss_after = sets_loss ? target->loss_after : own->loss_after;
+    own->loss_after_wire = own->loss_after == 0
+                               ? NULL
+                               : cs_failure_types_wire(reading->reader->arena, own->loss_after);
     for (int i = 0; i < CS_AFTER_TYPES; i++) {
-        discards |= replace(&own->after[i], target->after[i]);
-        if (i == CS_AFTER_OTHER ? target->longest_outage > 0 || target->data_loss > 0
-                                : target->after[i] > 0) {
+        const bool sets_type = replace(&own->after[i], target->after[i], yields);
+        if (i == CS_AFTER_OTHER ? sets_outage || sets_loss : sets_type) {
             struct cs_place given = cs_json_place(reading->reader->json, item);
             own->given[i].file = given.file == NULL ? NULL : cs_keep(reading->reader, given.file);
             own->given[i].line = given.line;
         }
-    }
-    if (discards && own->is_singled_out && !is_for_one) {
-        cs_warn(reading->reader, item,
-                "This replaces the target for %s. To keep that one, give it after %s.",
-                cs_quoted(reading->reader, shown_name(reading, name)),
-                cs_quoted(reading->reader, item->string));
     }
 }
 

@@ -1,0 +1,77 @@
+/* A service works only if all that it needs works: what users are told about that. */
+#include <criterion/criterion.h>
+
+#include "tests/cli/support.h"
+
+#define SITE           "@ init design d.json --template xprotect --storage iscsi >o; "
+#define WIDE           " --width 900"
+#define WRITE(members) "echo '{\"design\": \"d.json\", \"until\": \"1h\", " members "}' >s.json; "
+#define STALL(length)                                                                              \
+    WRITE("\"actions\": [{\"id\": \"a\", \"at\": \"10m\", \"do\": \"FailStorage\"}, {\"after\": "  \
+          "\"a\", \"delay\": \"" length "\", \"do\": \"RepairStorage\"}]")
+
+Test(needs, a_brief_stall_is_no_outage_and_a_long_one_is)
+{
+    expect_status(SITE STALL("15s") "@ run s.json --target 'Log in=0s'", 0);
+    expect_status(STALL("50s") "@ run s.json --target 'Log in=30s'", 1);
+}
+
+Test(needs, a_longer_hold_saves_the_failover_but_not_the_stall)
+{
+    expect_has(SITE STALL("3m") "@ run s.json" WIDE, 0, "Raise MaxRequestHoldTime");
+    expect_status("@ run s.json --set Cluster.MaxRequestHoldTime=240 --target 'Log in=2m'", 1);
+    expect_status("@ run s.json --set Cluster.MaxRequestHoldTime=240 --target 'Log in=5m'", 0);
+    expect_lacks(STALL("9m") "@ run s.json" WIDE, 0, "nobody can log in", "MaxRequestHoldTime");
+}
+
+#define STALLING                                                                                   \
+    "@ init design d.json --template sql >o; jq '.Networks += [{Name: \"SAN\", Role: 0}] | "       \
+    ".Storage.Networks = [\"SAN\"] | .Cluster.MaxRequestHoldTime = 120 | .Failures.Stall = {Do: "  \
+    "[{do: \"FailStorage\"}], Undo: [{do: \"RepairStorage\"}], Every: \"exponential(30d)\", "      \
+    "Repair: \"uniform(70s, 100s)\"} | .Failures.StorageFailure.Every = \"never\"' d.json "        \
+    ">e.json; "
+
+Test(needs, the_cross_check_allows_for_a_stall_that_the_hold_outlasts)
+{
+    expect_status(STALLING "@ campaign e.json --years 200", 0);
+}
+
+Test(needs, advice_to_use_mpio_keeps_a_long_hold)
+{
+    expect_has(STALLING "@ run e.json --fault 'PullCable N1 SAN' --details" WIDE, 0,
+               "Storage.MPIO=true", "Cluster.PDORemovePeriod=120", "set PDORemovePeriod to 120");
+}
+
+Test(needs, a_role_whose_sql_server_serves_nobody_is_unavailable)
+{
+    expect_has(
+        SITE WRITE("\"actions\": [{\"at\": \"10m\", \"do\": \"BlockService\", \"resource\": \"SQL "
+                   "Server\"}], \"expect\": [{\"group\": \"SQL Server\", \"outage\": {\"atMost\": "
+                   "\"2m\"}}, {\"resource\": \"SQL Server\", \"is\": \"working\", \"atEnd\": "
+                   "true}]") "@ run s.json" WIDE,
+        1, "2 of 2 expectations not met");
+}
+
+Test(needs, a_cluster_can_meet_a_short_limit_for_storage)
+{
+#define WEAK "@ weak-points d.json --single-only --target 'Log in=storage 5m'"
+    expect_has("@ init design d.json --template xprotect --mirror --storage mpio --controllers 2 "
+               "--switches 2 >o; " WEAK
+               " --json | jq -c '[.. | strings | select(. == \"CorruptVolume "
+               "Data\")] | unique'",
+               0, "CorruptVolume");
+    expect_status(WEAK, 1);
+    expect_status(WEAK " --set Failures.VolumeDamage.Every=never", 0);
+    expect_status("@ run d.json --fault 'FillDisk Data' --target 'Log in=software 5m'", 1);
+}
+
+Test(needs, a_recorder_needs_its_only_cable)
+{
+#define UNPLUGGED " --fault 'PullCable REC2 Public' --target 'Recording=network 5s'"
+    expect_status("@ init design d.json --template xprotect --recording-servers 2 >o; "
+                  "@ run d.json" UNPLUGGED,
+                  1);
+    expect_status("@ weak-points d.json --single-only "
+                  "--target 'Recording=network 5s'",
+                  1);
+}
