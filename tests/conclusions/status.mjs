@@ -52,7 +52,8 @@ const ofWeakPoints = ({ verdicts, targets }, required) => [
 ];
 
 /** @param {Json} campaign @returns {string[]} */
-const verdictsOf = campaign => [...all(campaign.targets), ...all(campaign.subjects).flatMap(it => it.target ?? [])]
+const verdictsOf = campaign => [...all(campaign.targets),
+    ...all(campaign.subjects).flatMap(it => it.target ?? [])]
     .flatMap(it => [it.result, it.dataLossResult, ...all(it.limits).map(({ result }) => result)])
     .filter(it => it !== undefined);
 
@@ -70,7 +71,8 @@ const ofCampaign = (campaign, required) => [
 
 /** The verdicts on architectures are those of their table. @type {Judge} */
 const ofComparison = ({ designs, differences, missedPrecision, architectures }, required) => [
-    ...all(designs).flatMap(design => (required && !architectures ? ofCampaign(design, true) : ofYears(design))),
+    ...all(designs).flatMap(design =>
+        (required && !architectures ? ofCampaign(design, true) : ofYears(design))),
     ...all(designs).map(design => when(design.replications < 2, UNDECIDED)),
     ...all(architectures?.ways).flatMap(way => all(way.targets))
         .map(({ result }) => when(required, ofVerdict(result, true))),

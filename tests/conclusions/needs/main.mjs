@@ -52,9 +52,11 @@ function scenariosOf(program, seed) {
         const design = `${name}.json`;
         program.write(design, JSON.parse(program.text(['init', 'design', '-', ...options.split(' ')]).text));
         /** @type {Json[]} */
-        const faults = program.json(['faults', design]).components.flatMap((/** @type {Json} */ it) => it.faults);
+        const faults = program.json(['faults', design]).components
+            .flatMap((/** @type {Json} */ it) => it.faults);
         return [{}, ...name === 'cluster' ? CLUSTER_VARIANTS : []].flatMap(changes =>
-            faults.map(({ action }) => ({ design, changes, seed, until: '30m', actions: [{ at: '5m', ...action }] })));
+            faults.map(({ action }) =>
+                ({ design, changes, seed, until: '30m', actions: [{ at: '5m', ...action }] })));
     });
 }
 

@@ -36,7 +36,8 @@ class Observed {
         } else if (kind === 'fault' && Object.hasOwn(REPAIR_OF, what)) {
             this.#faults.push(record);
         } else if (kind === 'repair') {
-            this.#faults = this.#faults.filter(it => it.subject !== subject || Reflect.get(REPAIR_OF, it.what) !== what);
+            this.#faults = this.#faults.filter(it =>
+                it.subject !== subject || Reflect.get(REPAIR_OF, it.what) !== what);
         }
         this.#last.set(`${kind} ${subject} ${kind === 'set' ? what : ''}`, record);
     }
@@ -110,7 +111,8 @@ function databaseLacks(world, database) {
  */
 function recordingLacks(world, client) {
     const machine = world.last('work', client).object;
-    const shared = world.declared.every(it => it.what !== 'cluster' || world.linked(it.subject, 'cameras-on').length === 0);
+    const shared = world.declared.every(it =>
+        it.what !== 'cluster' || world.linked(it.subject, 'cameras-on').length === 0);
     return shared ? [machine, 'network/Public'].find(it => world.isBroken(it)) : undefined;
 }
 
@@ -128,7 +130,8 @@ function lacks(world, subject) {
     }
     /** @type {string[]} */
     const components = Reflect.get(NEEDS_DATABASES_OF, subject) ?? [];
-    return components.flatMap(it => world.linked(it, 'uses')).map(it => databaseLacks(world, it)).find(Boolean);
+    return components.flatMap(it => world.linked(it, 'uses'))
+        .map(it => databaseLacks(world, it)).find(Boolean);
 }
 
 /**

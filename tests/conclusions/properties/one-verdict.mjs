@@ -25,12 +25,14 @@ function withNearTarget({ design, options, targets, random }, kind) {
         : `${targets[0]?.subject}`;
     const factor = random.pick(`factor of the ${kind}`, FACTORS);
     /** @type {(name: string, target: Json) => Design} */
-    const withTarget = (name, target) => design.edited(name, content => { content.Targets = { [subject]: target }; });
+    const withTarget = (name, target) =>
+        design.edited(name, content => { content.Targets = { [subject]: target }; });
     const probe = withTarget('probe', { Node: '1s' });
     if (kind === 'availability') {
         const downtime = Math.max(.../** @type {Json[]} */ (probe.campaign(LONG_YEARS).subjects)
             .map(it => it.downtimeYear_us.value));
-        return withTarget('near-year', { Availability: Number((100 - 100 * factor * downtime / YEAR_US).toFixed(4)) });
+        return withTarget('near-year',
+            { Availability: Number((100 - 100 * factor * downtime / YEAR_US).toFixed(4)) });
     }
     const worst = /** @type {Json[]} */ (probe.weakPoints().verdicts).find(it => it.type === 'node');
     const seconds = worst?.ongoing ? LASTING_S : (worst?.longest_us ?? 0) / 1e6;
@@ -38,7 +40,8 @@ function withNearTarget({ design, options, targets, random }, kind) {
 }
 
 /** @param {Sample} sample */
-const assessOptions = ({ forbidden }) => [...YEARS, ...each('--forbid', ['architecture', ...forbidden]), ...ONE_THREAD];
+const assessOptions = ({ forbidden }) =>
+    [...YEARS, ...each('--forbid', ['architecture', ...forbidden]), ...ONE_THREAD];
 
 /**
  * A scenario with the loss of a server, whose limit the run itself meets and some repetitions miss.
@@ -89,15 +92,18 @@ const worstOf = verdicts => ['missed', 'undecided', 'met'].find(it => verdicts.i
 function designHasOneVerdict(sample, expect) {
     for (const kind of /** @type {const} */ (['outage', 'availability'])) {
         const design = withNearTarget(sample, kind);
-        const [campaign, assessment] = [design.campaign(LONG_YEARS), design.ask('assess', ...assessOptions(sample))];
+        const campaign = design.campaign(LONG_YEARS);
+        const assessment = design.ask('assess', ...assessOptions(sample));
         const inYears = worstOf(/** @type {Json[]} */ (campaign.subjects)
             .map(({ target }) => (kind === 'outage' ? target.outageResult : target.result)));
         const assessed = worstOf(/** @type {Json[]} */ (assessment.before.givenTargets).map(it => it.result));
-        expect(inYears === assessed, `campaign says ${inYears}, and assess ${assessed}`, campaign, assessment);
+        expect(inYears === assessed, `campaign says ${inYears}, and assess ${assessed}`,
+            campaign, assessment);
         if (kind === 'outage') {
             const weakPoints = design.weakPoints();
             const alone = worstOf([weakPoints.summary.verdict]);
-            expect(alone === assessed, `weak-points says ${alone}, and assess ${assessed}`, weakPoints, assessment);
+            expect(alone === assessed, `weak-points says ${alone}, and assess ${assessed}`,
+                weakPoints, assessment);
         }
     }
 }

@@ -9,7 +9,8 @@ export function statusFollows({ program, run }, expect) {
     }
     const test = program.json(['test', run.file, '--jobs', '1']);
     expectStatus(test, expect);
-    const repeated = run.result.targets?.length > 0 ? program.json(['run', run.file, '--jobs', '1']) : run.result;
+    const repeated = run.result.targets?.length > 0
+        ? program.json(['run', run.file, '--jobs', '1']) : run.result;
     expectStatus(repeated, expect);
     expect((test.exitStatus === 1) === (repeated.exitStatus === 1),
         'only one of run and test fails', repeated, test);
