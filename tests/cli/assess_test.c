@@ -139,10 +139,9 @@ Test(assess, progress_counts_and_each_type_of_failure_has_a_verdict)
         0,
         "1\nout of reach\nstandby:1\nmissed\nmissed\nmet\nmissed\n"
         "Missed: until repair (exceeded once in 20 years on the worst server)\n");
-    expect_is("jq -r '.summary | .headline, .steps[0].reason' a | grep -c -e 'With 1 change, it is "
-              "met except "
-              "after a .*site failure' -e 'recording after a server failure: 1 min .*Before: until "
-              "repair'",
+    expect_is("jq -r '.summary | .headline, .steps[0].reason' a | grep -c "
+              "-e 'With 1 change, it is met after a server .* but not after a .*site failure' "
+              "-e 'recording after a server failure: 1 min .*Before: until repair'",
               0, "2\n");
 }
 
@@ -402,7 +401,7 @@ Test(assess, the_saved_design_has_the_printed_downtime_and_needs_no_change)
     expect_is(
         "@ assess better.json --years 100 --jobs 1 --save again.json --json | jq -r .verdict; "
         "cmp better.json again.json",
-        0, "met\n");
+        0, "undecided\n"); /* it is met in only 2 of 10 plausible cases */
 }
 
 Test(assess, saving_changes_only_what_was_asked_and_the_way_to_the_schema)

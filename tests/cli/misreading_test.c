@@ -158,7 +158,7 @@ Test(misreading, a_takeover_that_waits_for_dns_says_so)
 Test(misreading, the_loss_of_the_control_room_still_gets_advice_for_recording)
 {
     expect_is(TWO_SITES "@ weak-points d.json --single-only --jobs 1 --report r.md " FIND
-                        "'^| 1, [0-9]* | Add a pool' | wc -l",
+                        "'^| 1[, ][^|]* | Add a pool' | wc -l",
               0, "1\n");
 }
 
@@ -299,8 +299,8 @@ Test(misreading, a_rare_overlap_neither_leads_a_campaign_nor_levels_a_comparison
                    "@ init design e.json --nodes N1 --target 'Log in=99%;Log in=server 5m' >o; "
                    "{ @ campaign d.json --years 3000 --width 900; "
                    "@ compare e.json d.json --years 3000 --width 900; } | "
-                   "grep -o -e '^Log-in meets' -e '^Rarer events' -e 'Choose design B'",
-              0, "Log-in meets\nRarer events\nChoose design B\n");
+                   "grep -o -e '^Log-in meets' -e 'otherwise exceeded' -e 'Choose design B'",
+              0, "Log-in meets\notherwise exceeded\notherwise exceeded\nChoose design B\n");
 }
 
 Test(misreading, a_guessed_place_is_neither_a_fact_nor_a_flaw)

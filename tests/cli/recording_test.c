@@ -267,7 +267,7 @@ Test(recording, a_site_failure_does_not_hide_the_way_to_meet_the_rest)
 {
     expect_has(INIT "--recording-servers 2 && @ assess d.json --years 2 --width 400 --target "
                     "'Recording=data loss 60s' --forbid edge-storage" FEW,
-               1, "it is met except after a site failure.");
+               1, "it is met except after a network or site failure.");
 }
 
 Test(recording, a_limit_of_zero_is_zero)

@@ -121,7 +121,7 @@ Test(told, hosts)
 Test(told, the_mirror_and_monitoring)
 {
     static const struct telling tellings[] = {
-        {SCENARIO("array-lost"),
+        {SCENARIO("array-lost") "--set Storage.Mirror.SwitchTime=25s --set 'expect=[]'",
          {"takes over the mirrored storage. All services return by themselves."},
          "single point",
          "\"mirror switch\""},

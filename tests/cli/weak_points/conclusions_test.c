@@ -66,8 +66,7 @@ Test(weak_conclusions, each_target_has_a_verdict_for_each_type_of_failure)
     expect_has(
         "jq -r '.findings[] | select(.failures | index(\"FailDomain Room A\")) | .text.impact' j",
         0, "This interrupts recording on 2 of 4 servers until repair, and log-in for ");
-    expect_has(QUICK " --target 'Log in=storage 10m'", 1,
-               "Missed: until repair (exceeded once in ");
+    expect_has(QUICK " --target 'Log in=storage 10m'", 1, "Missed: 32 min 20 s (exceeded once in ");
 }
 
 Test(weak_conclusions, a_limit_for_a_failure_that_the_design_lacks_is_not_met)
