@@ -119,12 +119,25 @@ static bool needs_no_name(const struct cs_observed *world, int server, int name)
     return world->resources[name].state != CS_OWS_ONLINE && cs_told_depends_ok(world, server);
 }
 
+/* Whether the name is Online with an address that is Online too, but broken. */
+static bool has_broken_address(const struct cs_observed *world, const struct cs_ow_resource *name)
+{
+    for (int i = 0; name->state == CS_OWS_ONLINE && i < name->provider_count; i++) {
+        const struct cs_ow_resource *address = &world->resources[name->providers[i]];
+        if (address->state == CS_OWS_ONLINE && address->work != CS_OWS_WORKING) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void see_same_name(struct cs_case *of, const struct cs_record *record)
 {
     struct cs_observed *world = of->world;
     int instance = came_elsewhere(of);
     int name = instance < 0 ? -1 : world->instances[instance].network_name;
-    if (name < 0 || needs_no_name(world, world->subject.index, name)) {
+    if (name < 0 || needs_no_name(world, world->subject.index, name) ||
+        has_broken_address(world, &world->resources[name])) {
         return;
     }
     int owner = world->groups[world->resources[world->subject.index].group].owner;
@@ -376,7 +389,7 @@ const struct cs_rule_code cs_rules_guide_databases[] = {
      .due = due_one_copy},
     {{"GUIDE-P11-SAME-NAME", "SQL Server keeps its name and address on every node",
       "GUIDE p.11 (always the same instance name, IP address, port and logins); facts 7.4.a",
-      "SQL Server comes Online on another node",
+      "SQL Server comes Online on another node, and no address of its name is broken",
       "its Network Name is Online and responds there (SQL-O77 covers the clients that reconnect)",
       "the name does not respond there"},
      .kinds = CS_SEES(STATE),
