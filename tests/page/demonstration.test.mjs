@@ -80,7 +80,7 @@ test('all examples run on the design of "Describe your system"', () => opening(a
     }
 }));
 
-test('a target for live video says what it counts, and no price shows a placeholder', () => opening(async page => {
+test('a target for live video needs none for recording, and no price shows a placeholder', () => opening(async page => {
     await hold(page, new RegExp(`${REPEATED.source}|^assess (?!.*--list)`));
     await tab(page, 'Assessment');
     await page.getByLabel('Price: disks for one server').waitFor();
@@ -88,10 +88,7 @@ test('a target for live video says what it counts, and no price shows a placehol
     const field = page.getByRole('spinbutton', { name: 'Live and playback' });
     await field.pressSequentially('99,95');
     await field.press('Enter');
-    await page.getByRole('note').filter({ hasText: 'counts only the loss of all video' }).waitFor();
-    await click(page, 'Set it for each recording server, too');
-    const limits = { Availability: 99.95 };
-    assert.deepEqual((await stateOf(page)).design.Targets, { 'Live and playback': limits, Recording: limits });
+    assert.deepEqual((await stateOf(page)).design.Targets, { 'Live and playback': { Availability: 99.95 } });
 }));
 
 test("a disk's menu offers the restore from backup", () => opening(async page => {
