@@ -64,6 +64,20 @@ static bool has_link(const struct cs_world *w, int machine, int network)
            (w->g->cuts == 0 || cs_linked_to_network(w, machine, network));
 }
 
+int cs_machine_network(const struct cs_design *design, int machine, int64_t role)
+{
+    if (machine >= design->n_nodes) {
+        return role == 3 ? design->computers[machine - design->n_nodes].network : CS_NONE;
+    }
+    for (int i = 0; i < design->n_networks; i++) {
+        if (design->networks[i].props[CS_P_ROLE].value == role &&
+            cs_has(design->networks[i].nodes, machine)) {
+            return i;
+        }
+    }
+    return CS_NONE;
+}
+
 bool cs_machine_is_on(const struct cs_world *w, int machine, int network)
 {
     return has_link(w, machine, network) && w->networks[network].loss_ppm < 1000000;

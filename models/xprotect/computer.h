@@ -29,6 +29,8 @@ bool cs_machine_is_on(const struct cs_world *w, int machine, int network);
 /* Whether a machine that runs reaches the devices on a network, such as cameras. If the design
  * doesn't connect it to that network, it has an adapter for them that never fails (F26). */
 bool cs_machine_reaches_network(const struct cs_world *w, int machine, int network);
+/* The first network of the machine with this Role; CS_NONE. That of a computer counts as 3. */
+int cs_machine_network(const struct cs_design *design, int machine, int64_t role);
 /* "node/N1" or "computer/OPS1". */
 const char *cs_machine_name(const struct cs_world *w, int machine);
 /* Whether the machine reaches a domain controller, or a DNS server. Where the design lists none,

@@ -3,6 +3,7 @@
 
 #include "models/sql/hosting.h"
 #include "models/xprotect/component_set.h"
+#include "models/xprotect/computer.h"
 
 /* A recording server's computer matters to nobody else, unless it has another job as well. */
 static void index_computers(struct cs_world *w, struct cs_arena *arena)
@@ -55,19 +56,8 @@ int cs_recorder_named(const struct cs_world *w, const struct cs_action_spec *act
 int cs_camera_network(const struct cs_design *design, int machine)
 {
     enum { CLIENTS = 3 };
-    if (design->xprotect.has_camera_network) {
-        return design->xprotect.camera_network;
-    }
-    if (machine >= design->n_nodes) {
-        return design->computers[machine - design->n_nodes].network;
-    }
-    for (int k = 0; k < design->n_networks; k++) {
-        if (cs_has(design->networks[k].nodes, machine) &&
-            design->networks[k].props[CS_P_ROLE].value == CLIENTS) {
-            return k;
-        }
-    }
-    return CS_NONE;
+    return design->xprotect.has_camera_network ? design->xprotect.camera_network
+                                               : cs_machine_network(design, machine, CLIENTS);
 }
 
 bool cs_cameras_look(struct cs_world *w)

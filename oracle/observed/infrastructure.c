@@ -1,5 +1,6 @@
 /* oracle/observed/infrastructure.c: see infrastructure.h. */
 #include "oracle/observed/infrastructure.h"
+#include "oracle/observed/software.h"
 
 #include "oracle/observed/faults.h"
 #include "sim/base/map.h"
@@ -460,8 +461,7 @@ int cs_told_camera_network(const struct cs_observed *world, struct cs_ow_ref mac
 {
     for (int i = 0; world->cameras_share_networks && i < world->counts[CS_OW_COPY]; i++) {
         const struct cs_ow_copy *it = &world->copies[i];
-        if (it->camera_network != 0 && it->machine.type == machine.type &&
-            it->machine.index == machine.index) {
+        if (it->camera_network != 0 && cs_told_copy_on(it, machine)) {
             return it->camera_network - 1;
         }
     }

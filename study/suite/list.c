@@ -3,6 +3,7 @@
 
 #include "campaign/measure.h"
 #include "models/sql/hosting.h"
+#include "models/xprotect/computer.h"
 #include "sim/base/caseless.h"
 #include "study/suite/draft.h"
 
@@ -73,21 +74,6 @@ static int lone_recorder(struct cs_arena *arena, const struct cs_design *design)
     return CS_NONE;
 }
 
-/* The first network of the machine with this Role; CS_NONE. */
-static int network_with(const struct cs_design *design, int machine, int64_t role)
-{
-    if (machine >= design->n_nodes) {
-        return role == 3 ? design->computers[machine - design->n_nodes].network : CS_NONE;
-    }
-    for (int i = 0; i < design->n_networks; i++) {
-        if (design->networks[i].props[CS_P_ROLE].value == role &&
-            (design->networks[i].nodes >> machine & 1) != 0) {
-            return i;
-        }
-    }
-    return CS_NONE;
-}
-
 const char *const cs_test_words[CS_TEST_WORDS] = {
     "power-loss", "restart", "public-cable", "heartbeat-network",
     "storage",    "disk",    "crashes",      "configurator"};
@@ -105,10 +91,10 @@ const char *cs_test_for_word(const struct cs_tested *tested, int word, struct cs
     }
     switch (word) {
     case CABLE:
-        test->subject = network_with(design, tested->server, 3);
+        test->subject = cs_machine_network(design, tested->server, 3);
         return test->subject == CS_NONE ? "a network with Role 3" : NULL;
     case HEARTBEAT:
-        test->subject = network_with(design, tested->server, 1);
+        test->subject = cs_machine_network(design, tested->server, 1);
         return test->subject != CS_NONE ? NULL
                : design->lacks_cluster  ? "a cluster, and the design has none"
                                         : "a separate heartbeat network";
