@@ -413,12 +413,13 @@ struct member_io {
     struct cs_text *out;
     struct source *in;
     bool without_targets; /* of version 1.0.0 */
-    const bool *absent;   /* by cause: the text doesn't have it; NULL: it has all */
+    const uint8_t *since; /* see cause_since of a tally; NULL: the text has all causes */
+    uint8_t generation;   /* the text has the causes up to this one */
 };
 
 static bool has_cause(const struct member_io *io, int cause)
 {
-    return io->absent == NULL || !io->absent[cause];
+    return io->since == NULL || io->since[cause] <= io->generation;
 }
 
 #define NUMBER(io, type, member)                                                                   \
@@ -630,18 +631,26 @@ static void types_io(struct member_io *io, struct cs_tally *tally)
     }
 }
 
+static int count_causes(const struct member_io *io, int causes)
+{
+    int count = 0;
+    for (int c = 0; c < causes; c++) {
+        count += has_cause(io, c);
+    }
+    return count;
+}
+
 static void tally_io(struct member_io *io, struct cs_tally *tally)
 {
     const int causes = tally->n_causes;
     int services = tally->n_services, written = causes;
     NUMBER(io, int, services);
     NUMBER(io, int, written);
-    io->absent = written != causes ? tally->newer_causes : NULL;
-    int expected = 0;
-    for (int c = 0; c < causes; c++) {
-        expected += has_cause(io, c);
+    io->since = written != causes ? tally->cause_since : NULL;
+    while (io->generation + 1 < CS_CAUSE_GENERATIONS && count_causes(io, causes) < written) {
+        io->generation++;
     }
-    if (services != tally->n_services || written != expected) {
+    if (services != tally->n_services || written != count_causes(io, causes)) {
         io->in->at = NULL;
         return;
     }

@@ -82,6 +82,8 @@ struct cs_tally_pool {
 
 struct cs_pools;
 
+enum { CS_CAUSE_GENERATIONS = 3 };
+
 struct cs_tally {
     int n_services, n_causes;
     int listed;        /* the place whose worst outages are listed: see cs_tally_use_pools */
@@ -98,7 +100,9 @@ struct cs_tally {
     bool has_types;   /* a target has a limit for a type of failure */
     bool knows_types; /* as `knows_pools`, of `too_long_after` */
     bool has_other_limits; /* it may have counted for other limits, so it tells nothing of them */
-    const bool *newer_causes; /* by cause: a text that is read may lack all of these; NULL */
+    /* By cause: the generation that added it. A text that is read may lack all causes after some
+     * generation. NULL: it must have all. */
+    const uint8_t *cause_since;
     struct cs_stats rates[CS_COUNTED];
     struct cs_worst worst[CS_WORST]; /* the longest first */
     int n_worst;

@@ -41,11 +41,10 @@ enum cs_failure_type cs_failure_type_named(const char *wire)
 static const struct {
     const char *action; /* how its subject begins */
     enum cs_failure_type type;
-} named_processes[] = {{"action/MistakenRestart", CS_AFTER_OTHER},
-                       {"action/ConfigurationError", CS_AFTER_OTHER},
-                       {"action/BadUpdate of ", CS_AFTER_SOFTWARE},
-                       {"action/Volume of ", CS_AFTER_STORAGE},
-                       {"action/SitePower - ", CS_AFTER_SITE}};
+} named_processes[] = {
+    {"action/MistakenRestart", CS_AFTER_OTHER},    {"action/ConfigurationError", CS_AFTER_OTHER},
+    {"action/BadUpdate of ", CS_AFTER_SOFTWARE},   {"action/Volume of ", CS_AFTER_STORAGE},
+    {"action/VolumeDamage of ", CS_AFTER_STORAGE}, {"action/SitePower - ", CS_AFTER_SITE}};
 
 bool cs_is_repair(const char *verb)
 {

@@ -5,6 +5,7 @@
 #include "models/actions/ranges.h"
 #include "models/actions/runbook.h"
 #include "models/pair/pair.h"
+#include "models/sql/data_places.h"
 #include "models/sql/hosting.h"
 #include "models/state.h"
 
@@ -226,6 +227,11 @@ bool cs_hazard_is_outside(const struct cs_hazard *hazard)
            (hazard->steps->computer != CS_NONE || hazard->steps->component != CS_NONE);
 }
 
+bool cs_hazard_damages_own_volume(const struct cs_hazard *hazard)
+{
+    return hazard->kind == CS_HZ_VOLUME_DAMAGE && hazard->steps->disk == CS_NONE;
+}
+
 bool cs_hazard_is_peripheral(const struct cs_design *design, const struct cs_hazard *hazard)
 {
     return cs_hazard_is_outside(hazard) && hazard->steps->component == CS_NONE &&
@@ -241,12 +247,37 @@ static void add_servers(struct cs_hazard_maker *m, int kind)
         if (cs_is_workstation(d, what.computer)) {
             continue;
         }
+        what.is_of_volume = kind == CS_HZ_VOLUME;
         if (kind != CS_HZ_INTERFACE_FAILURE) {
             cs_hazard_add(m, kind, it->name, what);
         } else if (it->network != CS_NONE) {
             what.network = it->network;
             cs_hazard_add(m, kind, cs_hazard_pair(m, it->name, d->networks[it->network].name),
                           what);
+        }
+    }
+}
+
+/* The volume of each server with databases. A computer is down until its file system is repaired,
+ * and a node is without its replicas. */
+static void add_database_volumes(struct cs_hazard_maker *m, int kind)
+{
+    const struct cs_design *d = m->design;
+    for (int machine = 0; machine < d->n_nodes + d->n_computers; machine++) {
+        bool has_database = false;
+        for (int i = 0; i < d->sql.n_databases && !has_database; i++) {
+            has_database = cs_holds_database(d, machine, i);
+        }
+        const bool is_node = machine < d->n_nodes;
+        struct cs_action_spec what = cs_no_action();
+        what.node = is_node ? machine : CS_NONE;
+        what.computer = is_node ? CS_NONE : machine - d->n_nodes;
+        what.is_of_volume = !is_node;
+        const char *name = is_node ? d->nodes[machine].name : d->computers[what.computer].name;
+        if (has_database && begin(m, kind, name, 2) != NULL) {
+            const enum cs_verb_id verb = is_node ? CS_V_FAIL_REPLICA_DISK : CS_V_POWER_LOSS;
+            add_step(m, false, (int)verb, what, 0);
+            add_step(m, true, cs_repair_verb(verb), what, 0);
         }
     }
 }
@@ -590,6 +621,8 @@ static void add_kinds(struct cs_hazard_maker *m)
         if (kind == CS_HZ_SYSTEM_CRASH || kind == CS_HZ_MISTAKEN_RESTART ||
             kind == CS_HZ_INTERFACE_FAILURE) {
             add_servers(m, kind);
+        } else if (kind == CS_HZ_VOLUME_DAMAGE) {
+            add_database_volumes(m, kind);
         } else if (cs_hazard_kinds[kind].of == CS_PT_RESOURCE) {
             add_central_services(m, kind);
         }

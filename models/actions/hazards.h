@@ -60,6 +60,9 @@ bool cs_hazard_is_outside(const struct cs_hazard *hazard);
 /* Whether it is such a failure of a server that isn't central, such as a recording server. */
 bool cs_hazard_is_peripheral(const struct cs_design *design, const struct cs_hazard *hazard);
 
+/* Whether it is the default process that corrupts a server's own volume, not a shared disk. */
+bool cs_hazard_damages_own_volume(const struct cs_hazard *hazard);
+
 /* How soon an operator acts, unless a design says otherwise. */
 struct cs_duration cs_default_reaction(void);
 

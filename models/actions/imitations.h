@@ -9,6 +9,7 @@ enum cs_imitation {
     CS_NO_IMITATION,
     CS_IMITATES_UPDATE, /* "BadUpdate of …": a process ends until the update is rolled back */
     CS_IMITATES_VOLUME, /* "Volume of …": a computer is off until its volume is restored */
+    CS_IMITATES_DAMAGE, /* "VolumeDamage of …": likewise, or a node has lost its replicas */
     CS_IMITATES_SITE /* "SitePower": without nodes, only the name says that no machine has power */
 };
 

@@ -667,6 +667,7 @@ struct cs_action_spec {
     bool may_have_no_effect; /* "mayHaveNoEffect": true; otherwise no effect fails the run */
     bool of_hazard;      /* not of the timeline: done whenever its hazard strikes or is mended */
     bool is_routine;     /* an operator of a study does it, and takes no avoidable risk */
+    bool is_of_volume; /* of a hazard: the machine is off because its volume has failed */
     uint32_t chance_ppm; /* of a hazard: how often of a million times it is done */
 };
 

@@ -4,8 +4,9 @@
 #include <string.h>
 
 #include "models/actions/hazards.h"
+#include "models/sql/hosting.h"
 
-static const struct cs_data_place unknown = {CS_PLACE_UNKNOWN, CS_NONE};
+static const struct cs_data_place unknown = {.type = CS_PLACE_UNKNOWN, .index = CS_NONE};
 
 /* ---- Places ---- */
 
@@ -18,24 +19,47 @@ struct cs_data_place cs_machine_place(const struct cs_design *design, int machin
 {
     const struct cs_hypervisor *hypervisor = &design->infrastructure.hypervisor;
     if (is_on_host(design, machine) && hypervisor->shared_datastore) {
-        return (struct cs_data_place){CS_PLACE_STORAGE, CS_NONE};
+        return (struct cs_data_place){CS_PLACE_STORAGE, CS_NONE, machine + 1};
     }
     /* What can start on another host has its disks on none of them. */
     return is_on_host(design, machine) && hypervisor->restarts
                ? unknown
-               : (struct cs_data_place){CS_PLACE_MACHINE, machine};
+               : (struct cs_data_place){.type = CS_PLACE_MACHINE, .index = machine};
 }
 
 struct cs_data_place cs_database_place(const struct cs_design *design, int database)
 {
     const struct cs_database *it = &design->sql.databases[database];
     int computer = it->share_on != CS_NONE ? it->share_on : design->sql.computer;
-    return it->group != CS_NONE      ? (struct cs_data_place){CS_PLACE_REPLICAS, it->group}
-           : cs_pair_has_sql(design) ? (struct cs_data_place){CS_PLACE_PAIR, CS_NONE}
-           : it->disk != CS_NONE     ? (struct cs_data_place){CS_PLACE_STORAGE, it->disk}
+    return it->group != CS_NONE
+               ? (struct cs_data_place){.type = CS_PLACE_REPLICAS, .index = it->group}
+           : cs_pair_has_sql(design)
+               ? (struct cs_data_place){.type = CS_PLACE_PAIR, .index = CS_NONE}
+           : it->disk != CS_NONE
+               ? (struct cs_data_place){.type = CS_PLACE_STORAGE, .index = it->disk}
            : it->local_to != CS_NONE ? cs_machine_place(design, it->local_to)
            : computer != CS_NONE     ? cs_machine_place(design, design->n_nodes + computer)
                                      : unknown;
+}
+
+bool cs_holds_database(const struct cs_design *design, int machine, int database)
+{
+    const struct cs_database *it = &design->sql.databases[database];
+    const int computer = machine - design->n_nodes;
+    if (it->is_tempdb || it->disk != CS_NONE) {
+        return false;
+    }
+    if (it->group == CS_NONE) {
+        return computer >= 0 && (it->share_on != CS_NONE ? it->share_on == computer
+                                                         : cs_sql_runs_on(design, computer));
+    }
+    const struct cs_availability_group *group = &design->sql.groups[it->group];
+    for (int k = 0; k < group->n_replicas; k++) {
+        if (group->replicas[k].node == machine) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* The capital letter of "s:\Backup"; 0 if the path has no drive. */
@@ -92,7 +116,8 @@ static struct cs_data_place place_of_drive(const struct cs_design *design, int d
         return cs_machine_place(design, design->n_nodes + design->sql.computer);
     }
     if (shared_disk_of(design, drive) != CS_NONE) {
-        return (struct cs_data_place){CS_PLACE_STORAGE, shared_disk_of(design, drive)};
+        return (struct cs_data_place){.type = CS_PLACE_STORAGE,
+                                      .index = shared_disk_of(design, drive)};
     }
     int machine = design->sql.computer != CS_NONE ? design->n_nodes + design->sql.computer
                   : design->n_nodes == 1          ? 0
@@ -101,7 +126,9 @@ static struct cs_data_place place_of_drive(const struct cs_design *design, int d
         return cs_machine_place(design, machine);
     }
     struct cs_data_place first = cs_machine_place(design, 0);
-    return first.type == CS_PLACE_MACHINE ? (struct cs_data_place){CS_PLACE_NODES, CS_NONE} : first;
+    return first.type == CS_PLACE_MACHINE
+               ? (struct cs_data_place){.type = CS_PLACE_NODES, .index = CS_NONE}
+               : first;
 }
 
 /* A share of a role is on a disk of that role: which, is known only if it has one. */
@@ -115,7 +142,8 @@ static struct cs_data_place place_of_role(const struct cs_design *design, int gr
         }
     }
     return disks == 0 ? unknown
-                      : (struct cs_data_place){CS_PLACE_STORAGE, disks == 1 ? disk : CS_NONE};
+                      : (struct cs_data_place){.type = CS_PLACE_STORAGE,
+                                               .index = disks == 1 ? disk : CS_NONE};
 }
 
 struct cs_data_place cs_backup_place(const struct cs_design *design, int database)
@@ -124,7 +152,7 @@ struct cs_data_place cs_backup_place(const struct cs_design *design, int databas
     const int drive = cs_own_drive(design, backup->text);
     const int disk = shared_disk_of(design, drive);
     if (disk != CS_NONE && (backup->node != CS_NONE || backup->resource != CS_NONE)) {
-        return (struct cs_data_place){CS_PLACE_STORAGE, disk};
+        return (struct cs_data_place){.type = CS_PLACE_STORAGE, .index = disk};
     }
     if (drive != 0 && backup->node == CS_NONE) {
         return place_of_drive(design, database, drive);
@@ -141,7 +169,8 @@ struct cs_data_place cs_backup_place(const struct cs_design *design, int databas
     }
     const char *name = backup->text + strspn(backup->text, "\\");
     const bool is_storage = is_host(name, strcspn(name, "\\"), design->storage);
-    return is_storage ? (struct cs_data_place){CS_PLACE_STORAGE, CS_NONE} : unknown;
+    return is_storage ? (struct cs_data_place){.type = CS_PLACE_STORAGE, .index = CS_NONE}
+                      : unknown;
 }
 
 /* ---- Faults ---- */
@@ -179,7 +208,8 @@ static bool is_machine_destroyed(const struct cs_design *design, int machine,
     if (action->verb == CS_V_FAIL_DOMAIN) {
         return cs_domain_within(design, cs_machine_domain(design, machine), action->domain);
     }
-    return action->verb == CS_V_POWER_LOSS && !is_on_host(design, machine) &&
+    return action->verb == CS_V_POWER_LOSS &&
+           (action->is_of_volume || !is_on_host(design, machine)) &&
            machine ==
                (action->computer != CS_NONE ? design->n_nodes + action->computer : action->node);
 }
@@ -187,6 +217,9 @@ static bool is_machine_destroyed(const struct cs_design *design, int machine,
 static unsigned one_place_destroyed(const struct cs_design *design, struct cs_data_place place,
                                     const struct cs_action_spec *action)
 {
+    if (action->is_of_volume && place.guest == design->n_nodes + action->computer + 1) {
+        return CS_COPIES_ALL;
+    }
     bool all_nodes = place.type == CS_PLACE_NODES;
     for (int node = 0; all_nodes && node < design->n_nodes; node++) {
         all_nodes = is_machine_destroyed(design, node, action);

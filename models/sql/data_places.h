@@ -18,6 +18,7 @@ struct cs_data_place {
     enum cs_data_place_type type;
     int index; /* STORAGE: the disk, or CS_NONE for one that isn't described. MACHINE: the machine
                 */
+    int guest; /* STORAGE without a disk: 1 + the virtual machine whose volume it is; 0: none's */
 };
 
 /* The copies in a place, as a mask. Only a mirror, a pair or an availability group can lose one of
@@ -28,6 +29,9 @@ enum { CS_COPY_FIRST = 1, CS_COPY_SECOND = 2, CS_COPIES_ALL = 3 };
 struct cs_data_place cs_machine_place(const struct cs_design *design, int machine);
 struct cs_data_place cs_database_place(const struct cs_design *design, int database);
 struct cs_data_place cs_backup_place(const struct cs_design *design, int database);
+
+/* Whether the machine's own volume has a database other than tempdb, or a copy of one. */
+bool cs_holds_database(const struct cs_design *design, int machine, int database);
 
 /* The capital letter of the drive that a path names on the machines of SQL Server: in "S:\Backup",
  * or as an administrative share such as "\\N1\S$\Backup". 0: it names none. `path` may be NULL. */

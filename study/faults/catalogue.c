@@ -119,11 +119,13 @@ static bool is_of_all_machines(const struct cs_hazard *hazard)
     return hazard->kind == CS_HZ_SITE_POWER && hazard->target == NULL;
 }
 
-/* Whether it is a lost volume or a faulty update outside the cluster, which no part lists. */
+/* Whether it is a failure of a server's own volume, or a faulty update outside the cluster, which
+ * no part lists. */
 static bool has_no_fault(const struct cs_hazard *hazard)
 {
-    return (hazard->kind == CS_HZ_VOLUME || hazard->kind == CS_HZ_BAD_UPDATE) &&
-           cs_hazard_is_outside(hazard);
+    return cs_hazard_damages_own_volume(hazard) ||
+           ((hazard->kind == CS_HZ_VOLUME || hazard->kind == CS_HZ_BAD_UPDATE) &&
+            cs_hazard_is_outside(hazard));
 }
 
 /* What --fault calls a default process. */
@@ -222,6 +224,57 @@ static void add_common_causes(const struct maker *m, const struct cs_hazard *def
              part_of(m, hazard) != NULL)) {
             (void)failure_for(m, hazard);
         }
+    }
+}
+
+/* The same verb for each database on the machine's own volume that `taken` doesn't have yet. */
+static struct cs_operation for_databases(const struct maker *m, enum cs_verb_id verb, int machine,
+                                         const bool *taken)
+{
+    struct cs_action_spec *steps = nullptr;
+    size_t count = 0;
+    for (int d = 0; d < m->design->sql.n_databases; d++) {
+        if (!taken[d] && cs_holds_database(m->design, machine, d)) {
+            steps = count > 0 ? steps
+                              : CS_NEW_ARRAY(m->arena, struct cs_action_spec,
+                                             (size_t)m->design->sql.n_databases);
+            steps[count] = cs_no_action();
+            steps[count].verb = verb;
+            steps[count++].database = d;
+        }
+    }
+    return (struct cs_operation){.steps = steps, .n_steps = count};
+}
+
+/* On a server's full volume, no log can grow. Replicas and mirrored copies have the same data and
+ * fill up together, so only the first of their servers has this failure. */
+static void add_full_volumes(const struct maker *m)
+{
+    const struct cs_design *design = m->design;
+    const struct cs_fault_type *type = cs_fault_types;
+    while (type->verb != CS_V_FILL_DISK) {
+        type++;
+    }
+    bool *taken = CS_NEW_ARRAY(m->arena, bool, (size_t)design->sql.n_databases + 1);
+    for (int machine = 0; machine < design->n_nodes + design->n_computers; machine++) {
+        struct cs_failure it = {.fault = for_databases(m, CS_V_FILL_LOG, machine, taken),
+                                .repair = for_databases(m, CS_V_FREE_LOG, machine, taken),
+                                .kind = type->title};
+        if (it.fault.n_steps == 0) {
+            continue;
+        }
+        const char *name = machine < design->n_nodes
+                               ? design->nodes[machine].name
+                               : design->computers[machine - design->n_nodes].name;
+        it.fault.name = cs_arena_printf(m->arena, "%s %s", cs_verbs[type->verb].name, name);
+        it.repair.name = cs_arena_printf(m->arena, "%s %s", cs_verbs[type->repair].name, name);
+        const struct cs_failure *of_server = *slot_of(
+            m, cs_arena_printf(m->arena, "%s %s", cs_verbs[CS_V_CRASH].name, name));
+        it.part = of_server == nullptr ? nullptr : of_server->part;
+        for (size_t i = 0; i < it.fault.n_steps; i++) {
+            taken[it.fault.steps[i].database] = true;
+        }
+        add(m, it);
     }
 }
 
@@ -377,9 +430,12 @@ static void link_repairs(const struct maker *m)
     }
     for (size_t i = 0; i < m->catalogue->count; i++) {
         struct cs_failure *it = &m->catalogue->list[i];
-        it->repaired_as = it->hazard != NULL                        ? it->hazard
-                          : it->fault.steps->verb == CS_V_FILL_DISK ? frees_space
-                                                                    : it->repaired_as;
+        const enum cs_verb_id verb = it->fault.steps->verb;
+        const bool is_full_disk = verb == CS_V_FILL_DISK ||
+                                  (verb == CS_V_FILL_LOG && it->type == NULL);
+        it->repaired_as = it->hazard != NULL ? it->hazard
+                          : is_full_disk     ? frees_space
+                                             : it->repaired_as;
     }
 }
 
@@ -446,7 +502,8 @@ const struct cs_catalogue *cs_catalogue_of(struct cs_arena *arena, const struct 
     const struct cs_part_list *parts = catalogue->parts = cs_parts_of(arena, design);
     int n_defaults = 0;
     const struct cs_hazard *defaults = cs_default_hazards(arena, design, &n_defaults);
-    size_t most = (size_t)n_defaults + (size_t)design->n_hazards + REMEDIES;
+    size_t most = (size_t)n_defaults + (size_t)design->n_hazards + REMEDIES +
+                  (size_t)design->sql.n_databases;
     for (size_t i = 0; i < parts->count; i++) {
         most += parts->parts[i].n_faults;
     }
@@ -458,6 +515,7 @@ const struct cs_catalogue *cs_catalogue_of(struct cs_arena *arena, const struct 
     for (size_t i = 0; i < parts->count; i++) {
         add_part(&m, &parts->parts[i]);
     }
+    add_full_volumes(&m);
     add_common_causes(&m, defaults, n_defaults);
     link_processes(&m);
     link_repairs(&m);

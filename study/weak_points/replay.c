@@ -364,7 +364,8 @@ static void explain_common_cause(const struct cs_story *story, const struct cs_f
     } else if (imitation == CS_IMITATES_UPDATE && finding->outages->lasts) {
         finding->cause = "faulty-update";
         finding->reason = story->language->texts[CS_T_FINDING_UNTIL_ROLLBACK];
-    } else if (imitation == CS_IMITATES_VOLUME && finding->outages->lasts) {
+    } else if ((imitation == CS_IMITATES_VOLUME || failure->fault.steps->is_of_volume) &&
+               finding->outages->lasts) {
         finding->cause = "own-volume";
         finding->reason = story->language->texts[CS_T_FINDING_OWN_VOLUME];
     } else if (is_pause(failure) && strcmp(finding->cause, "returns") == 0) {

@@ -106,13 +106,14 @@ bool cs_years_take(struct cs_years *years, const struct cs_campaign_part *part)
 {
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
     struct cs_tally *tally = cs_campaign_tally(arena, years->campaign);
-    /* Up to version 1.2, recording servers had fewer failures. */
+    /* Version 1.3 gave recording servers more failures, and 2.0 the volumes of servers. */
     const struct cs_design *design = years->scenario->design;
-    bool *newer = CS_NEW_ARRAY(arena, bool, (size_t)tally->n_causes);
+    uint8_t *since = CS_NEW_ARRAY(arena, uint8_t, (size_t)tally->n_causes);
     for (int h = 0; h < tally->n_causes - CS_CAUSE_OTHERS; h++) {
-        newer[h] = cs_hazard_is_peripheral(design, &design->hazards[h]);
+        const struct cs_hazard *it = &design->hazards[h];
+        since[h] = cs_hazard_damages_own_volume(it) ? 2 : cs_hazard_is_peripheral(design, it);
     }
-    tally->newer_causes = newer;
+    tally->cause_since = since;
     bool good = part->replications <= years->plan->replications &&
                 cs_tally_read(tally, part->counts, part->n_counts) &&
                 tally->replications == part->done &&
@@ -138,6 +139,7 @@ static bool has_other_order(const struct cs_years *years, const char *version)
     bool has = false;
     for (int i = 0; i < design->n_hazards; i++) {
         has = has || (cs_hazard_is_outside(&design->hazards[i]) &&
+                      !cs_hazard_damages_own_volume(&design->hazards[i]) &&
                       !cs_hazard_is_peripheral(design, &design->hazards[i]));
     }
     return has && strncmp(version, "1.", 2) == 0 && strtol(version + 2, NULL, 10) <= 2;

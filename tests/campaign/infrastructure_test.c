@@ -55,6 +55,7 @@ static void expect_minutes(double found, double lasting, double most_of_short_ou
 #define CABLE      (1590.0 / 3 / 20)
 #define DISK       (2040.0 / 3 / 50)
 #define STORAGE    (1740.0 / 3 / 30) /* with two controllers */
+#define CORRUPTION (1110.0 / 3 / 100)
 #define DATABASE   (570.0 / 3 / 100)
 
 /* A host's repair takes 116 minutes a year, which neither design may show. */
@@ -64,7 +65,7 @@ Test(infrastructure_years, a_failed_host_costs_only_a_failover_or_a_restart)
                         2 * DATABASE;
     expect_minutes(downtime(cs_test_years(arena, "hospital", NULL, 0), false), both + DISK, 18);
     expect_minutes(downtime(cs_test_years(arena, "virtual-server", NULL, 0), false),
-                   both + HANG + CABLE, 18);
+                   both + HANG + CABLE + CORRUPTION, 18);
 }
 
 Test(infrastructure_years, a_mirror_leaves_only_the_common_cause)

@@ -65,6 +65,27 @@ Test(needs, a_cluster_can_meet_a_short_limit_for_storage)
     expect_status("@ run d.json --fault 'FillDisk Data' --target 'Log in=software 5m'", 1);
 }
 
+Test(needs, every_architecture_has_a_volume_that_fills_and_is_damaged)
+{
+    expect_is("for t in '--template xprotect' '--nodes S' '--nodes S --hosts 2 --hypervisor-ha' "
+              "'--template failover-pair' '--template xprotect --sql availability-group'; do "
+              "@ init design d.json --force $t >o && @ faults d.json --details >o || exit 9; "
+              "full=$(grep -o -m1 'FillDisk [A-Za-z0-9]*' o); "
+              "@ run d.json --runs 1 --fault \"$full\" --target 'Log in=software 5m' >r; "
+              "echo $? $(grep -c -m1 -E 'CorruptVolume Data|VolumeDamage of' o); done",
+              0, "1 1\n1 1\n1 1\n1 1\n1 1\n");
+}
+
+Test(needs, a_mirror_does_not_protect_the_file_system_of_a_virtual_server)
+{
+#define VIRTUAL                                                                                    \
+    "@ init design d.json --force --nodes S --hosts 2 --hypervisor-ha --mirror --storage mpio "    \
+    "--controllers 2 "                                                                             \
+    "--switches 2 >o; "
+    expect_has(VIRTUAL WEAK WIDE, 1, "File system corruption");
+    expect_status(VIRTUAL WEAK " --set Failures.VolumeDamage.Every=never", 0);
+}
+
 Test(needs, a_recorder_needs_its_only_cable)
 {
 #define UNPLUGGED " --fault 'PullCable REC2 Public' --target 'Recording=network 5s'"

@@ -1,6 +1,7 @@
 /* Finds the largest loss among the single failures of hardware, and a disaster that takes all. */
 #include "study/evaluation/failures/data_at_risk.h"
 
+#include "models/actions/imitations.h"
 #include "models/sql/data_places.h"
 #include "study/faults/losses.h"
 #include "vocabulary/split_causes.h"
@@ -34,6 +35,7 @@ struct cs_data_at_risk cs_data_at_risk(struct cs_arena *arena, const struct cs_w
         const struct cs_failure *it = losses.list[i].failure;
         /* Corruption is left out: it can destroy the data in every architecture. */
         bool counts = it->fault.steps->verb != CS_V_CORRUPT_VOLUME &&
+                      cs_imitation_of(it->fault.name, it->fault.steps) != CS_IMITATES_DAMAGE &&
                       can_happen(search->scenario->design, it) && it->after >= CS_AFTER_NODE &&
                       it->after <= CS_AFTER_NETWORK && !it->is_common_cause;
         bool is_unknown = cs_data_loss_after(search->scenario->design, &all, it->fault.steps,
