@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "campaign/measure.h"
 #include "reports/language/language.h"
 #include "reports/language/numbers.h"
 #include "study/evaluation/causes.h"
@@ -12,6 +13,7 @@
 #include "study/evaluation/failures/difference.h"
 #include "study/evaluation/failures/screen.h"
 #include "study/faults/counterparts.h"
+#include "study/margin.h"
 
 /* A design with the runs of its failures, and after them of no failure. */
 struct failing {
@@ -34,6 +36,7 @@ struct cs_side_effect_tests {
     const struct cs_causes *downtimes; /* of the baseline, by subject; NULL until needed */
     struct test *first;
     size_t count;
+    const char *endangered; /* a sentence about the test that is being compared; NULL */
 };
 
 /* ---- Simulations ---- */
@@ -122,6 +125,30 @@ static const char *keep(struct cs_arena *arena, const char *text)
     return cs_arena_text(arena, text, strlen(text));
 }
 
+static const char *span_text(struct cs_arena *arena, cs_time span)
+{
+    const struct cs_story words = {.arena = arena, .language = cs_language_find("en")};
+    struct cs_text text = {0};
+    cs_story_short_span(&words, span, &text);
+    return cs_text_keep(arena, &text);
+}
+
+/* A sentence if the change takes the service's outage close to its limit, or beyond; else NULL. */
+static const char *say_endangered(struct cs_arena *arena, const struct cs_design *design,
+                                  const struct cs_failure *failure,
+                                  const struct cs_side_effect *effect)
+{
+    const struct cs_service_target *target = cs_target_of(design, effect->service);
+    const cs_time limit = target == NULL ? 0 : cs_outage_limit(target, failure->after);
+    if (limit == 0 || failure->is_common_cause || effect->before > limit ||
+        !cs_is_close_to_limit(effect->after, limit)) {
+        return NULL;
+    }
+    return CS_FILLED(arena, cs_languages[0], CS_T_ADVICE_WORSE_MISSES, {"failure", effect->title},
+                     {"name", cs_service_name(arena, cs_languages[0], effect->service)},
+                     {"limit", span_text(arena, limit)});
+}
+
 /* Whether the change makes the failure worse; `effect` then says how. */
 static bool find_effect(struct cs_side_effect_tests *tests, const struct failing *changed,
                         size_t failure, struct cs_side_effect *effect)
@@ -141,16 +168,12 @@ static bool find_effect(struct cs_side_effect_tests *tests, const struct failing
                                           cs_outcome_in(before, 0, service).total,
                                           left.total,
                                           left.lasts};
+        if (tests->endangered == NULL) {
+            tests->endangered = say_endangered(tests->arena, changed->bench.scenario.design, own,
+                                               effect);
+        }
     }
     return service != NULL;
-}
-
-static const char *span_text(struct cs_arena *arena, cs_time span)
-{
-    const struct cs_story words = {.arena = arena, .language = cs_language_find("en")};
-    struct cs_text text = {0};
-    cs_story_short_span(&words, span, &text);
-    return cs_text_keep(arena, &text);
 }
 
 static const char *summary_of(struct cs_arena *arena, const struct cs_side_effects *effects)
@@ -241,6 +264,7 @@ static bool compare(void *context, size_t job, const void *result)
     if (tests->baseline.catalogue == NULL) {
         list_failures(&tests->baseline);
     }
+    tests->endangered = NULL;
     for (size_t i = 0; i < catalogue->count; i++) {
         effects->count += find_effect(tests, changed, i, &list[effects->count]);
     }
@@ -254,6 +278,9 @@ static bool compare(void *context, size_t job, const void *result)
     effects->text = effects->count == 0 && stops
                         ? cs_language_find("en")->texts[CS_T_ADVICE_NOTHING_ELSE_WORSE]
                         : summary_of(tests->arena, effects);
+    if (tests->endangered != NULL) {
+        effects->text = cs_arena_printf(tests->arena, "%s %s", effects->text, tests->endangered);
+    }
     /* The failures above were only tried with the first array of a mirror serving. */
     const char *cost = effects->count > 0 ||
                                changed->bench.scenario.design->infrastructure.mirror.present

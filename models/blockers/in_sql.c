@@ -199,15 +199,15 @@ static void process_blocks(struct cs_walk *walk, int instance, int from)
 static void writes_block(struct cs_walk *walk, int d)
 {
     const struct cs_world *w = walk->w;
-    const int disk = w->design->sql.databases[d].disk;
+    const int disk = cs_database_full_disk(w, d);
     int mark = walk->count;
     if (cs_blame(walk, w->databases[d].log_full, w->names.database[d],
                  CS_ON(CS_M_DATABASE, d, CS_V_FILL_LOG))) {
         (void)cs_explain(walk, mark, CS_B_LOG_FULL, w->names.database[d], NULL);
     }
     mark = walk->count;
-    if (disk != CS_NONE && cs_blame(walk, w->disks[disk].full, w->names.disk[disk],
-                                    CS_ON(CS_M_DISK, disk, CS_V_FILL_DISK))) {
+    if (disk != CS_NONE &&
+        cs_blame(walk, true, w->names.disk[disk], CS_ON(CS_M_DISK, disk, CS_V_FILL_DISK))) {
         (void)cs_explain(walk, mark, CS_B_DISK_FULL, w->names.disk[disk], NULL);
     }
     if (w->databases[d].log_is_held) {

@@ -189,6 +189,7 @@ const char *cs_edition_name(enum cs_edition edition);
 struct cs_database {
     const char *name;
     int disk;     /* CS_NONE */
+    int log_disk; /* another shared disk, which has its transaction log; CS_NONE */
     int local_to; /* node; CS_NONE */
     int share_on; /* computer that serves the file share; CS_NONE */
     int group;    /* its availability group; CS_NONE */

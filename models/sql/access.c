@@ -175,10 +175,17 @@ bool cs_database_usable(const struct cs_world *w, int database, int from)
                                     : cs_endpoint_machine(w, name, from) == machine;
 }
 
+int cs_database_full_disk(const struct cs_world *w, int database)
+{
+    const struct cs_database *it = &w->design->sql.databases[database];
+    return it->disk != CS_NONE && w->disks[it->disk].full           ? it->disk
+           : it->log_disk != CS_NONE && w->disks[it->log_disk].full ? it->log_disk
+                                                                    : CS_NONE;
+}
+
 bool cs_database_writable(const struct cs_world *w, int database)
 {
-    int disk = w->design->sql.databases[database].disk;
     const struct cs_database_run *run = &w->databases[database];
     return !run->log_full && !run->log_is_held && !run->lacks_secondaries &&
-           (disk == CS_NONE || !w->disks[disk].full);
+           cs_database_full_disk(w, database) == CS_NONE;
 }

@@ -109,6 +109,11 @@ static int shared_disk_of(const struct cs_design *design, int drive)
     return CS_NONE;
 }
 
+int cs_disk_of_path(const struct cs_design *design, const char *path)
+{
+    return shared_disk_of(design, drive_of(path));
+}
+
 static struct cs_data_place place_of_drive(const struct cs_design *design, int database, int drive)
 {
     const struct cs_database *it = &design->sql.databases[database];

@@ -37,6 +37,9 @@ bool cs_holds_database(const struct cs_design *design, int machine, int database
  * or as an administrative share such as "\\N1\S$\Backup". 0: it names none. `path` may be NULL. */
 int cs_own_drive(const struct cs_design *design, const char *path);
 
+/* The shared disk with the drive of a path such as "T:\Log", which may be NULL; CS_NONE. */
+int cs_disk_of_path(const struct cs_design *design, const char *path);
+
 /* The copies that the action destroys, in a place or of a database. */
 unsigned cs_place_destroyed(const struct cs_design *design, struct cs_data_place place,
                             const struct cs_action_spec *action);

@@ -30,6 +30,9 @@ void cs_database_tell_access(struct cs_world *w, int database);
 void cs_databases_look_at_access(struct cs_world *w);
 /* Whether neither its log nor its disk is full, and it has its required secondaries. */
 bool cs_database_writable(const struct cs_world *w, int database);
+
+/* A full shared disk that has the database's data or log; CS_NONE. */
+int cs_database_full_disk(const struct cs_world *w, int database);
 /* Whether it is RECOVERY_PENDING although the instance has its files again (X171). */
 bool cs_database_awaits_person(const struct cs_world *w, int database);
 /* The resource of its disk, unless the instance certainly ends with that; CS_NONE. */

@@ -54,6 +54,17 @@ void cs_set_sql(struct cs_world *w)
     }
 }
 
+/* Whether an action fills the disk. Only then does it matter that a log is there: all else that
+ * befalls the disk reaches the databases through their instance. */
+static bool is_filled(const struct cs_scenario *scenario, int disk)
+{
+    bool is = false;
+    for (int i = 0; disk != CS_NONE && i < scenario->n_actions; i++) {
+        is |= scenario->actions[i].verb == CS_V_FILL_DISK && scenario->actions[i].disk == disk;
+    }
+    return is;
+}
+
 void cs_link_sql(struct cs_world *w)
 {
     const struct cs_sql *sql = &w->design->sql;
@@ -75,6 +86,9 @@ void cs_link_sql(struct cs_world *w)
             cs_link(w, names->database[d], "lies-on", names->pair);
         } else if (computer != CS_NONE) {
             cs_link(w, names->database[d], "lies-on", names->computer[computer]);
+        }
+        if (is_filled(w->scenario, database->log_disk)) {
+            cs_link(w, names->database[d], "logs-on", names->disk[database->log_disk]);
         }
         if (database->backup.computer != CS_NONE) {
             cs_link(w, names->database[d], "backed-up-on",

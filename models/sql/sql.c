@@ -317,7 +317,10 @@ static struct cs_outcome set_disk_space(struct cs_world *w, const struct cs_acti
     w->disks[action->disk].full = full;
     (void)cs_tell_fault(w, action, w->names.disk[action->disk], CS_NONE);
     for (int d = 0; d < w->design->sql.n_databases; d++) {
-        if (w->design->sql.databases[d].disk == action->disk && !w->databases[d].log_full) {
+        const struct cs_database *it = &w->design->sql.databases[d];
+        const int other = it->disk == action->disk ? it->log_disk : it->disk;
+        if ((it->disk == action->disk || it->log_disk == action->disk) &&
+            !w->databases[d].log_full && (other == CS_NONE || !w->disks[other].full)) {
             tell_writes(w, d, action);
         }
     }

@@ -339,7 +339,7 @@ struct cs_ow_database {
     enum cs_ow_state state;
     cs_time since;
     uint64_t seq;
-    struct cs_ow_set disks;
+    struct cs_ow_set disks, log_disks;
     int local_to;                 /* the node on whose own disk it lies; -1 = none */
     bool refuses_access, is_held; /* because of its secondaries: errors 988 and 9002 */
     bool is_inaccessible;         /* its Access is refused: for expectations, not for rules */

@@ -312,6 +312,8 @@ void cs_software_link(struct cs_observed *world, const struct cs_record *record)
         world->copies[a.index].machine = b;
     } else if (a.type == CS_OW_DATABASE && b.type == CS_OW_DISK && !strcmp(how, "lies-on")) {
         cs_ow_set_add(world->arena, &world->databases[a.index].disks, b.index);
+    } else if (a.type == CS_OW_DATABASE && b.type == CS_OW_DISK && !strcmp(how, "logs-on")) {
+        cs_ow_set_add(world->arena, &world->databases[a.index].log_disks, b.index);
     } else if (a.type == CS_OW_DATABASE && b.type == CS_OW_COMPUTER &&
                strcmp(how, "backed-up-on") == 0) {
         world->databases[a.index].backup_on = b.index;
@@ -581,8 +583,9 @@ bool cs_told_is_full(const struct cs_observed *world, int database)
         struct cs_ow_ref of = world->faults[i].subject;
         const char *what = world->faults[i].record->what;
         if ((of.type == CS_OW_DATABASE && of.index == database && cs_same_text(what, "FillLog")) ||
-            (of.type == CS_OW_DISK && cs_ow_set_has(&world->databases[database].disks, of.index) &&
-             cs_same_text(what, "FillDisk"))) {
+            (of.type == CS_OW_DISK && cs_same_text(what, "FillDisk") &&
+             (cs_ow_set_has(&world->databases[database].disks, of.index) ||
+              cs_ow_set_has(&world->databases[database].log_disks, of.index)))) {
             return true;
         }
     }

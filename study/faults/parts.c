@@ -160,11 +160,12 @@ static void add_networks(struct cs_listing *l)
     }
 }
 
-static bool has_databases(const struct cs_design *design, int disk)
+static bool has_databases(const struct cs_design *design, int disk, bool with_logs)
 {
     bool any = false;
     for (int d = 0; d < design->sql.n_databases; d++) {
-        any = any || design->sql.databases[d].disk == disk;
+        any = any || design->sql.databases[d].disk == disk ||
+              (with_logs && design->sql.databases[d].log_disk == disk);
     }
     return any;
 }
@@ -195,10 +196,10 @@ static void add_storage(struct cs_listing *l)
         struct cs_design_part *part = cs_list_part(l, CS_PT_DISK, design->disks[d].name);
         part->parent = storage;
         part->nodes = design->disks[d].seen_by;
-        part->detail = has_databases(design, d)                ? "Databases"
+        part->detail = has_databases(design, d, false)         ? "Databases"
                        : witness != NULL && witness->disk == d ? "Witness disk"
                                                                : design->disks[d].volume;
-        cs_list_disk_faults(l, part, d, has_databases(design, d));
+        cs_list_disk_faults(l, part, d, has_databases(design, d, true));
     }
     if (witness != NULL && witness->disk == CS_NONE) {
         struct cs_design_part *part = cs_list_part(l, CS_PT_WITNESS, witness->name);

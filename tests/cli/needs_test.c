@@ -86,6 +86,28 @@ Test(needs, a_mirror_does_not_protect_the_file_system_of_a_virtual_server)
     expect_status(VIRTUAL WEAK " --set Failures.VolumeDamage.Every=never", 0);
 }
 
+Test(needs, a_database_needs_space_for_its_log)
+{
+    expect_has("@ init design d.json --template xprotect >o; @ run d.json --fault 'FillDisk Log' "
+               "--fault 'FreeDisk Log after 20m' --target 'Log in=software 5m'" WIDE,
+               1, "The databases on disk Log refuse writes");
+}
+
+Test(needs, a_target_for_the_management_server_is_missed_without_its_database)
+{
+#define WITHOUT "@ run d.json --fault FailStorage --until 1h --target 'Management Server=1m'"
+    expect_has("@ init design d.json --template xprotect >o; " WITHOUT WIDE, 1,
+               "Log-in misses its target of 1 min");
+    expect_has(WITHOUT " --target 'Log in=2m'" WIDE, 1, "Log-in misses its target of 2 min");
+}
+
+Test(needs, advice_names_the_target_that_a_longer_timeout_puts_at_risk)
+{
+    expect_has("@ init design d.json --template xprotect --storage iscsi >o; @ run d.json --fault "
+               "FailStorage --fault 'RepairStorage after 90s' --target 'Log in=3m' --details" WIDE,
+               1, "log-in can then miss its target of 3 min");
+}
+
 Test(needs, a_recorder_needs_its_only_cable)
 {
 #define UNPLUGGED " --fault 'PullCable REC2 Public' --target 'Recording=network 5s'"

@@ -1,6 +1,7 @@
 /* Computers beside the cluster, service accounts, and SQL Server. */
 #include <string.h>
 
+#include "models/sql/data_places.h"
 #include "scenarios/src/check/check.h"
 #include "scenarios/src/reader/dates.h"
 #include "scenarios/src/reader/design/design_reader.h"
@@ -364,8 +365,8 @@ static void read_files(struct cs_design_reader *d, const cJSON *item, struct cs_
     }
 }
 
-/* The directory for backups that setup was given; NULL. */
-static const char *backup_directory(const cJSON *sql)
+/* The directory that setup was given for this purpose; NULL. */
+static const char *directory_for(const cJSON *sql, const char *purpose)
 {
     const cJSON *item = NULL;
     cJSON_ArrayForEach(item, cs_json_member(sql, "Directories"))
@@ -373,7 +374,7 @@ static const char *backup_directory(const cJSON *sql)
         const cJSON *usage = cs_json_member(item, "Usage");
         const cJSON *path = cs_json_member(item, "Path");
         if (cJSON_IsString(usage) && cJSON_IsString(path) &&
-            cs_same_name(usage->valuestring, "Backup Directory")) {
+            cs_same_name(usage->valuestring, purpose)) {
             return path->valuestring;
         }
     }
@@ -385,11 +386,22 @@ static void read_backup_place(struct cs_design_reader *d, const cJSON *sql, cons
                               struct cs_database *database)
 {
     const cJSON *target = cs_json_member(item, "BackupTarget");
-    const char *path = cJSON_IsString(target) ? target->valuestring : backup_directory(sql);
+    const char *path = cJSON_IsString(target) ? target->valuestring
+                                              : directory_for(sql, "Backup Directory");
     if (path != NULL && strncmp(path, "\\\\", 2) == 0) {
         database->backup = cs_address_resolve(d->design, cs_keep(d->reader, path + 2));
     }
     database->backup.text = path == NULL ? NULL : cs_keep(d->reader, path);
+}
+
+static void find_log_disk(const struct cs_design *design, const cJSON *sql,
+                          struct cs_database *database)
+{
+    const int disk = cs_disk_of_path(design, directory_for(sql, "User Database Log Directory"));
+    const bool is_of_users = !database->is_system && !database->is_tempdb;
+    if (is_of_users && database->disk != CS_NONE && database->disk != disk) {
+        database->log_disk = disk;
+    }
 }
 
 static void read_database(struct cs_design_reader *d, const cJSON *item,
@@ -419,6 +431,7 @@ static void read_databases(struct cs_design_reader *d, const cJSON *sql_item, co
         sql->databases[i] = (struct cs_database){
             .name = d->databases.names[i],
             .disk = CS_NONE,
+            .log_disk = CS_NONE,
             .local_to = CS_NONE,
             .share_on = CS_NONE,
             .group = CS_NONE,
@@ -429,6 +442,7 @@ static void read_databases(struct cs_design_reader *d, const cJSON *sql_item, co
         if (cJSON_IsObject(items[i])) {
             read_database(d, items[i], &sql->databases[i]);
             read_backup_place(d, sql_item, items[i], &sql->databases[i]);
+            find_log_disk(d->design, sql_item, &sql->databases[i]);
         }
     }
 }

@@ -133,7 +133,7 @@ static bool replace(cs_time *own, cs_time limit, bool yields)
 /* Later targets for the same subject replace earlier ones, each member apart: those of a scenario
  * stand after those of its design. A target for all recording servers yields to that for one. */
 static void set_target(struct reading *reading, const cJSON *item, const char *type,
-                       const char *name, const struct cs_service_target *target)
+                       const char *name, const struct cs_service_target *target, bool is_implied)
 {
     const char *subject = cs_arena_printf(reading->reader->arena, "%s/%s", type, name);
     int place = 0;
@@ -155,7 +155,7 @@ static void set_target(struct reading *reading, const cJSON *item, const char *t
     const bool is_for_one = strcmp(type, "client") == 0 && strchr(name, ',') != NULL &&
                             is_named(reading, item->string, name);
     own->is_singled_out |= is_for_one;
-    const bool yields = own->is_singled_out && !is_for_one;
+    const bool yields = is_implied || (own->is_singled_out && !is_for_one);
     const bool sets_loss = replace(&own->data_loss, target->data_loss, yields);
     const bool sets_outage = replace(&own->longest_outage, target->longest_outage, yields);
     (void)replace(&own->availability, target->availability, yields);
@@ -233,6 +233,26 @@ static void warn_if_empty(struct reading *reading, const cJSON *item, const stru
     }
 }
 
+/* The resource of the Management Server also runs without its database. Log-in shows whether the
+ * role serves anybody. */
+static void imply_log_in(struct reading *reading, const cJSON *item, int role,
+                         struct cs_service_target target)
+{
+    const struct cs_design *design = reading->design;
+    const int manager = cs_first_component(design, CS_C_MANAGEMENT_SERVER);
+    const int resource = manager == CS_NONE ? CS_NONE : design->components[manager].resource;
+    if (resource == CS_NONE || design->resources[resource].group != role) {
+        return;
+    }
+    target.data_loss = 0;
+    for (int i = 0; i < reading->clients.count; i++) {
+        const char *name = reading->clients.names[i];
+        if (is_meant(reading, cs_client_types[CS_CLIENT_LOG_IN].name, name)) {
+            set_target(reading, item, "client", name, &target, true);
+        }
+    }
+}
+
 static void apply(struct reading *reading, const cJSON *item,
                   const struct cs_service_target *target)
 {
@@ -240,20 +260,21 @@ static void apply(struct reading *reading, const cJSON *item,
     bool found = false;
     for (int i = 0; i < reading->clients.count; i++) {
         if (is_meant(reading, key, reading->clients.names[i])) {
-            set_target(reading, item, "client", reading->clients.names[i], target);
+            set_target(reading, item, "client", reading->clients.names[i], target, false);
             found = true;
         }
     }
     for (int i = 0; !found && i < reading->groups.count; i++) {
         if (is_meant(reading, key, reading->groups.names[i])) {
-            set_target(reading, item, "group", reading->groups.names[i], target);
+            set_target(reading, item, "group", reading->groups.names[i], target, false);
+            imply_log_in(reading, item, i, *target);
             warn_if_empty(reading, item, &reading->design->groups[i]);
             found = true;
         }
     }
     int database = found ? CS_NONE : database_named(reading, key);
     if (database != CS_NONE) {
-        set_target(reading, item, "database", reading->databases.names[database], target);
+        set_target(reading, item, "database", reading->databases.names[database], target, false);
     } else if (!found) {
         cs_error_at_key(reading->reader, item, "There is no service, role or database %s.%s",
                         cs_quoted(reading->reader, key), nearest_service(reading, key));
