@@ -64,7 +64,7 @@ set(SEES_reports/drill    ${SEES_reports/formats} reports/formats study/drill/re
 # An assessment is made of their parts.
 set(SEES_reports/assessment ${SEES_reports/formats} reports/formats reports/campaigns reports/review
                             reports/weak_points reports/acceptance campaign/sizing.h campaign/verdicts.h
-                            campaign/cases.h campaign/choice.h
+                            campaign/cases.h campaign/choice.h reports/suite/suite.h
                             study/weak_points/result.h study/acceptance/result.h study/assess/result.h
                             study/evaluation/result.h study/architectures/result.h)
 # Many variants of one design: takes values and returns values.

@@ -27,7 +27,8 @@ bool cs_is_same_target(const struct cs_service_target *a, const struct cs_servic
                ? a == b
                : a->availability == b->availability && a->longest_outage == b->longest_outage &&
                      a->data_loss == b->data_loss && a->loss_after == b->loss_after &&
-                     memcmp(a->after, b->after, sizeof a->after) == 0;
+                     memcmp(a->after, b->after, sizeof a->after) == 0 &&
+                     memcmp(&a->accepted, &b->accepted, sizeof a->accepted) == 0;
 }
 
 /* ---- What a server is like ---- */

@@ -91,6 +91,9 @@ enum { CS_LIMIT_OF_DATA = CS_AFTER_TYPES, CS_LIMITS };
 
 /* The targets of a service. */
 struct cs_sizing_target {
+    /* Why a miss fails no command, by enum cs_sizing_target_kind; NULL. The texts are the design's.
+     */
+    const char *accepted[CS_AFTER_TYPES + 2];
     double availability; /* share of the time; 0: none */
     enum cs_target_result result; /* on the availability */
     bool is_unlikely;   /* it is undecided, because most plausible cases miss it */

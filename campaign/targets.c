@@ -4,6 +4,7 @@
 #include "campaign/campaign.h"
 #include "campaign/data_loss.h"
 #include "campaign/measure.h"
+#include "campaign/verdicts.h"
 #include "models/actions/hazards.h"
 
 const struct cs_service_target *cs_target_of(const struct cs_design *design, const char *subject)
@@ -66,6 +67,8 @@ void cs_target_find(const struct cs_campaign *campaign, const struct cs_tally *t
     own->longest_us = target->longest_outage;
     own->data_us = target->data_loss;
     own->loss_after = target->loss_after;
+    own->accepted[CS_SIZING_AVAILABILITY] = target->accepted.availability;
+    own->accepted[CS_SIZING_DATA_LOSS] = target->accepted.data_loss;
     const bool is_counted = from->too_long >= 0 && !tally->has_other_limits && years > 0.0;
     const double each = is_counted && from->all.outages != 0
                             ? service->outages.value / cs_weight_value(from->all.outages)
@@ -77,6 +80,7 @@ void cs_target_find(const struct cs_campaign *campaign, const struct cs_tally *t
                                     ? each * cs_weight_value(from->too_long_after[type])
                                     : 0.0;
         own->after_us[type] = target->after[type];
+        own->accepted[CS_SIZING_OUTAGES + type] = target->accepted.outage[type];
         own->limits[type] = unjudged(
             type == CS_AFTER_OTHER ? target->longest_outage : target->after[type], exceeded);
     }

@@ -15,15 +15,16 @@ static int status_of(const struct cs_args *args, const struct cs_assess_order *o
     int status = has_errors ? CS_EXIT_FAILED : CS_EXIT_HELD;
     for (size_t i = 0; i < assessment->n_untested; i++) {
         const char *target = cs_arena_printf(args->arena, "target of %s", assessment->untested[i]);
-        status = cs_worse(status, cs_status_of_target(args, target, CS_TARGET_NONE));
+        status = cs_worse(status, cs_status_of_target(args, target, CS_TARGET_NONE, NULL));
     }
     for (size_t g = 0; g < assessment->n_goals; g++) {
         const struct cs_goal *goal = &assessment->goals[g];
         const char *target = cs_arena_printf(args->arena, "target of %s (%s)",
                                              assessment->subjects[goal->subject].name, goal->text);
-        status = cs_worse(
-            status,
-            cs_status_of_target(args, target, cs_verdict_on(&before->combination->standings[g])));
+        status = cs_worse(status,
+                          cs_status_of_target(args, target,
+                                              cs_verdict_on(&before->combination->standings[g]),
+                                              goal->accepted));
     }
     return status;
 }

@@ -574,7 +574,7 @@ static const struct cs_option options[] = {
      "a target, such as \"Log in=5m\" or \"Log in=99.9%\"; may be repeated (default: none)"},
     CS_HEADING("File"),
     {"title", "TEXT", "title of the design (default: the name of the cluster)"},
-    {"force", NULL, "overwrite FILE, or the tests of a suite, if they exist"},
+    {"force", NULL, "overwrite FILE; in a suite, also loosen the limits of unedited tests"},
     {"schema", "PATH", "value of $schema; the schema itself is then not written"},
     CS_HELP_OPTION,
     CS_END,
@@ -614,7 +614,7 @@ const struct cs_command cs_command_init = {
         "beside FILE if it is missing, so that editors can complete and check the file. "
         "Existing files are only overwritten with --force.\n"
         "init suite FOLDER --design FILE writes the tests that a design needs into FOLDER, and "
-        "runs them. "
+        "runs them. It brings an existing suite up to date, and keeps every test that was edited. "
         "Its exit status is that of the tests.\n"
         "At a terminal, without FILE and options, init asks for the main values. Enter accepts the "
         "value in brackets. Ctrl-C or Ctrl-D cancels, and nothing is written.\n",

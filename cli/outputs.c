@@ -460,6 +460,16 @@ bool cs_output_is_written(const char *path)
     return false;
 }
 
+bool cs_output_remove_test(const char *path, struct cs_text *why)
+{
+    const char *loss = at_stake(CS_OUTPUT_AUTHORED, path);
+    if (loss != NULL) {
+        cs_text_printf(why, "cannot delete %s: it is %s", path, loss);
+        return false;
+    }
+    return cs_os_remove(path, why);
+}
+
 bool cs_output_remove_golden(const char *path, struct cs_text *why)
 {
     if (!cs_output_is_golden(path)) {

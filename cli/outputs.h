@@ -71,6 +71,10 @@ const char *cs_output_evidence(const char *path);
 /* Whether the file is a golden file that clustersim has written. */
 bool cs_output_is_golden(const char *path);
 
+/* Removes a test that `init suite` has written and nobody has edited, which only the caller can
+ * know. False with a sentence in `why`. */
+[[nodiscard]] bool cs_output_remove_test(const char *path, struct cs_text *why);
+
 /* Removes a golden file. False with a sentence in `why`, also if clustersim didn't write it. */
 CS_MUST_USE bool cs_output_remove_golden(const char *path, struct cs_text *why);
 

@@ -64,13 +64,17 @@ bool cs_require_outage_targets(const struct cs_args *args, const struct cs_scena
 }
 
 int cs_status_of_target(const struct cs_args *args, const char *target,
-                        enum cs_target_result result)
+                        enum cs_target_result result, const char *accepted)
 {
     const bool is_required = cs_args_has(args, "require-targets");
     const bool shows_misses = args->command == &cs_command_compare ||
                               args->command == &cs_command_sweep;
     const bool needs_option = shows_misses || result == CS_TARGET_NONE;
     if (result == CS_TARGET_MET || (needs_option && !is_required)) {
+        return CS_EXIT_HELD;
+    }
+    if (result == CS_TARGET_MISSED && accepted != NULL) {
+        cs_say("the design accepts that the %s is missed: %s", target, accepted);
         return CS_EXIT_HELD;
     }
     if (needs_option) {
@@ -96,7 +100,7 @@ int cs_status_of_targets(const struct cs_args *args, const struct cs_sizing *siz
     for (size_t i = 0; i < sizing->n_untested; i++) {
         status = cs_status_of_target(
             args, cs_arena_printf(args->arena, "target of %s%s", sizing->untested[i], in),
-            CS_TARGET_NONE);
+            CS_TARGET_NONE, NULL);
     }
     sizing = cs_sizing_about(args->arena, sizing, NULL);
     for (size_t i = 0; i < sizing->n_services * CS_SIZING_TARGET_KINDS; i++) {
@@ -106,8 +110,9 @@ int cs_status_of_targets(const struct cs_args *args, const struct cs_sizing *siz
             const char *target = cs_arena_printf(args->arena, "%s of %s%s",
                                                  say_kind(args->arena, kind),
                                                  cs_story_name(service->subject), in);
-            status = cs_worse(
-                status, cs_status_of_target(args, target, cs_result_of_target(service, kind)));
+            status = cs_worse(status,
+                              cs_status_of_target(args, target, cs_result_of_target(service, kind),
+                                                  service->target.accepted[kind]));
         }
     }
     return status;

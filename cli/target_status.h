@@ -29,9 +29,10 @@
                                              const struct cs_scenario *scenario);
 
 /* The exit status for a verdict; CS_TARGET_NONE is a target that nothing tests. If the status comes
- * only from --require-targets, a message names the `target`, such as "target of Log in". */
+ * only from --require-targets, a message names the `target`, such as "target of Log in". So it does
+ * for a miss that is `accepted` for this reason, which may be NULL. */
 int cs_status_of_target(const struct cs_args *args, const char *target,
-                        enum cs_target_result result);
+                        enum cs_target_result result, const char *accepted);
 
 /* The worst status of a campaign's targets. `design` is its name among several; else NULL. */
 int cs_status_of_targets(const struct cs_args *args, const struct cs_sizing *sizing,

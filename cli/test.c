@@ -14,6 +14,7 @@
 #include "cli/test/output.h"
 #include "cli/test/report.h"
 #include "cli/test/required.h"
+#include "cli/test/review.h"
 #include "cli/test/watch.h"
 #include "cli/warnings.h"
 #include "models/run.h"
@@ -129,7 +130,7 @@ static void end_case(struct session *session)
     struct cs_suite_case *result = &session->results[session->suite.count++];
     *result = cs_fold_end(session->args->arena, &session->fold);
     session->fold = (struct cs_fold){0};
-    session->bad += result->outcome != CS_OUTCOME_PASSED;
+    session->bad += result->exit_status != CS_EXIT_HELD;
     session->suite.exit_status = cs_worse(session->suite.exit_status, result->exit_status);
     put_case(session, result);
 }
@@ -143,7 +144,7 @@ static bool take_result(void *context, size_t job)
     if (golden != NULL) {
         write_golden(session, result, golden);
     }
-    if (result->skipped_because == NULL) {
+    if (result->skipped_because == NULL || result->is_target) {
         cs_case_keep(session->args->arena, result);
         cs_fold_add(session->args->arena, &session->fold, result);
         for (size_t i = 0; i < result->n_warnings && !session->rules.strict; i++) {
@@ -204,9 +205,9 @@ static void run_all(struct session *session)
     session->results = CS_NEW_ARRAY(arena, struct cs_suite_case, session->plan.count + 1);
     session->suite.cases = session->results;
     cs_models_prepare();
-    enum cs_pool_end end = cs_pool_run(&session->pool, count);
+    session->suite.interrupted = !cs_review_judge_targets(&session->plan, session->pool.threads) ||
+                                 cs_pool_run(&session->pool, count) == CS_POOL_INTERRUPTED;
     cs_progress_clear(&session->progress);
-    session->suite.interrupted = end == CS_POOL_INTERRUPTED;
     if (session->suite.interrupted) {
         session->suite.exit_status = CS_EXIT_INTERRUPTED;
     }
@@ -694,9 +695,11 @@ const struct cs_command cs_command_test = {
             "- failed: one was not met, an action had no effect, the run differs from its golden "
             "file (golden/NAME.story) or from a repetition, a limit was exceeded, or --strict "
             "found a warning or a golden file without a scenario\n"
-            "- undecided: the run ended too early, or no expectation, rule or target was tested\n"
+            "- undecided: the run ended too early, no expectation, rule or target was tested, or a "
+            "generated suite lacks a test\n"
             "- error: the file is invalid or cannot be read\n"
             "- skipped: it was not run, because of --fail-fast or Ctrl-C\n"
+            "The review of a design has a case for each target, judged as by assess.\n"
             "The exit status is that of the worst case: 1 failed, 2 invalid file or nothing to "
             "test, 3 unreadable file, 4 undecided.\n"
             "--random N generates scenarios. Each must satisfy the rules and its expectations, and "

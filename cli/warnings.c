@@ -163,7 +163,7 @@ const char *cs_warning_of_verdict(struct cs_arena *arena, const struct cs_scenar
     if (verdict->warning == NULL && !untested) {
         return NULL;
     }
-    const char *message = untested
+    const char *message = verdict->warning == NULL
                               ? cs_arena_printf(arena,
                                                 "%s. Add such a failure, or remove the target.",
                                                 verdict->sentence)
@@ -178,7 +178,9 @@ void cs_warnings_note_verdicts(struct cs_arena *arena, const struct cs_scenario 
 {
     for (size_t i = 0; i < judgement->expectation_count; i++) {
         const char *warning = cs_warning_of_verdict(arena, scenario, judgement, i);
-        if (warning != NULL && judgement->expectations[i].verdict == CS_VERDICT_PASS) {
+        const struct cs_expect_verdict *it = &judgement->expectations[i];
+        if (it->warning != NULL &&
+            (it->verdict == CS_VERDICT_PASS || it->verdict == CS_VERDICT_NOT_EXERCISED)) {
             cs_warnings_add(warning); /* a run shows untested targets in its table */
         }
     }

@@ -374,6 +374,12 @@ static void expect_all(struct cs_world *w)
 {
     for (int i = 0; i < w->scenario->n_expectations; i++) {
         const struct cs_expectation *expectation = &w->scenario->expectations[i];
+        if (expectation->accepted != NULL) {
+            tell(w, (struct cs_record){.kind = CS_KIND_NOTE,
+                                       .subject = expectation->subject,
+                                       .what = "a miss of the next target is accepted",
+                                       .to = expectation->accepted});
+        }
         tell(w, (struct cs_record){.kind = CS_KIND_EXPECT,
                                    .subject = expectation->subject,
                                    .object = expectation->object,

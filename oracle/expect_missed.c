@@ -14,6 +14,12 @@ bool cs_expect_is_limit_of(enum cs_expect_form form, const struct cs_record *rec
            (record->subject[length] == '\0' || record->subject[length] == ',');
 }
 
+bool cs_expect_is_accepted(const struct cs_record *target)
+{
+    return target->seq > 1 && target[-1].kind == CS_KIND_NOTE &&
+           cs_same_text(target[-1].what, "a miss of the next target is accepted");
+}
+
 /* One of the limits must be missed, and none of its form then fails the run. */
 static void judge_missed(struct cs_arena *arena, struct cs_judgement *judgement,
                          struct cs_expect_verdict *missed)
@@ -50,7 +56,8 @@ static void judge_missed(struct cs_arena *arena, struct cs_judgement *judgement,
 void cs_accept_misses(struct cs_arena *arena, struct cs_judgement *judgement)
 {
     for (size_t i = 0; i < judgement->expectation_count; i++) {
-        judgement->expectations[i].fail_expected = false;
+        struct cs_expect_verdict *it = &judgement->expectations[i];
+        it->fail_expected = it->verdict == CS_VERDICT_FAIL && cs_expect_is_accepted(it->expect);
     }
     for (size_t i = 0; i < judgement->expectation_count; i++) {
         if (cs_expect_form_named(judgement->expectations[i].expect->what) == MISSED) {

@@ -148,6 +148,9 @@ static inline bool cs_expect_is_loss(const struct cs_expect *it)
     return it->form == TARGET_LOSS || it->form == LOSS_AT_MOST || it->form == LOSS_AT_LEAST;
 }
 
+/* Whether the design accepts a miss of the target, which is a record in a whole trace. */
+bool cs_expect_is_accepted(const struct cs_record *target);
+
 /* Whether `record` is a limit of this form (TARGET_OUTAGE or TARGET_LOSS) that `missed` may accept.
  * That may name a family of services, such as "client/Recording". It accepts limits of one form:
  * the one that it names, or else those for outages, or if none of these is missed, for data loss.

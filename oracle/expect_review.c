@@ -111,7 +111,9 @@ static const char *why_untested(const struct cs_expects *expects, const struct c
         return "this is not a way to use the Server Configurator that you can plan by";
     }
     if (had_failure(expects, it)) {
-        return NULL;
+        const bool is_safe = it->form == TARGET_LOSS && it->record->object != NULL &&
+                             it->lost.seq == 0 && !it->lost.is_copy_lost;
+        return is_safe ? "the run neither destroys the database nor replaces a copy of it" : NULL;
     }
     if (it->form == TARGET_LOSS && it->loss_after != 0) {
         return cs_arena_printf(arena, "the run had no %s",

@@ -172,6 +172,36 @@ static unsigned copies_gone(const struct cs_observed *world, size_t place, bool 
                                                    : ALL_COPIES;
 }
 
+/* Whether the copy that the note at this place tells of has failed, or is replaced by another while
+ * it is merely off. */
+static bool is_copy_lost(const struct cs_observed *world, size_t place)
+{
+    const struct cs_record *it = &world->trace->records[place];
+    const struct cs_record *end = world->trace->records + world->trace->count;
+    bool is = !cs_same_text(verb_of(world, it), "FailDomain") &&
+              (!cs_same_text(verb_of(world, it), "PowerLoss") ||
+               cs_told_failure_type(world, it->seq) == CS_AFTER_STORAGE);
+    for (; !is && it < end && it->kind != CS_KIND_REPAIR; it++) {
+        is = it->kind == CS_KIND_STATE &&
+             (cs_same_text(it->to, "PRIMARY") || cs_same_text(it->to, "Serving"));
+    }
+    return is;
+}
+
+/* Whether a node of the pair that mirrors the database has gone on without the other. */
+static bool was_alone(const struct cs_observed *world, struct cs_ow_ref database)
+{
+    const bool is_mirrored = database.type == CS_OW_DATABASE &&
+                             cs_told_pair_mirrors(world, world->databases[database.index].instance);
+    for (size_t i = 0; is_mirrored && i < world->trace->count; i++) {
+        const struct cs_record *it = &world->trace->records[i];
+        if (it->kind == CS_KIND_STATE && cs_same_text(it->to, "ALONE")) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool has_diverged(const struct cs_observed *world, struct cs_ow_ref database)
 {
     bool both = database.type == CS_OW_DATABASE &&
@@ -186,7 +216,9 @@ static bool has_diverged(const struct cs_observed *world, struct cs_ow_ref datab
 struct cs_lost_data cs_told_lost_data(const struct cs_observed *world, const char *database,
                                       bool off_is_destroyed)
 {
-    struct cs_lost_data lost = {.has_diverged = has_diverged(world, cs_told_find(world, database))};
+    const struct cs_ow_ref which = cs_told_find(world, database);
+    struct cs_lost_data lost = {.has_diverged = has_diverged(world, which),
+                                .is_copy_lost = was_alone(world, which)};
     const struct cs_record *open = NULL; /* the lasting failure that took the last copy */
     unsigned data = 0, backups = 0;      /* the copies that are gone */
     for (size_t i = 0; i < world->trace->count; i++) {
@@ -198,6 +230,7 @@ struct cs_lost_data cs_told_lost_data(const struct cs_observed *world, const cha
         if (record->kind == CS_KIND_NOTE) {
             if (starts_with(record->what, "last backup")) {
                 data |= copies_gone(world, i, off_is_destroyed);
+                lost.is_copy_lost |= record->to != NULL && is_copy_lost(world, i);
             } else if (starts_with(record->what, "the place of its backups")) {
                 backups |= copies_gone(world, i, off_is_destroyed);
             } else if (starts_with(record->what, "log that no other replica has") &&

@@ -30,6 +30,7 @@ struct cs_lost_data {
     bool is_place_assumed; /* nobody knows where the backups are that are taken to be left */
     bool unknown;          /* something is lost, and nobody knows since when */
     bool has_diverged;     /* both nodes of a pair have led, and neither has yielded yet */
+    bool is_copy_lost;     /* a failure has taken one of several copies */
     uint64_t seq;          /* the record that tells the loss; 0 = none */
 };
 

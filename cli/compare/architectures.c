@@ -181,7 +181,8 @@ int cs_architectures_status(const struct cs_args *args,
                 args->arena, "target of %s (%s) in %s", all->subjects[all->goals[g].subject].name,
                 all->goals[g].text, comparison->labels[way->index]);
             status = cs_worse(status,
-                              cs_status_of_target(args, target, cs_verdict_on(&way->standings[g])));
+                              cs_status_of_target(args, target, cs_verdict_on(&way->standings[g]),
+                                                  all->goals[g].accepted));
         }
     }
     return status;

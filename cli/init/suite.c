@@ -2,16 +2,21 @@
 
 #include <string.h>
 
+#include "cli/init/renewal.h"
+#include "cli/options.h"
 #include "cli/outputs.h"
 #include "cli/paths.h"
 #include "cli/system/os.h"
-#include "cli/test/case.h"
+#include "cli/test/review.h"
 #include "cli/warnings.h"
 #include "oracle/oracle.h"
+#include "reports/language/numbers.h"
 #include "reports/language/screen.h"
 #include "scenarios/src/reader/save.h"
 #include "scenarios/src/reader/schema.h"
+#include "scenarios/src/reader/suite.h"
 #include "sim/base/json_writer.h"
+#include "sim/base/map.h"
 
 #define SCHEMA "scenario.schema.json"
 
@@ -40,15 +45,6 @@ int cs_first_read_design(const struct cs_args *args, const char *folder, struct 
     return CS_EXIT_HELD;
 }
 
-/* The files of a suite: its tests, and then the review. */
-struct suite_files {
-    const char *folder;
-    struct cs_design_tests tests;
-    const char **paths;
-    struct cs_text *texts;
-    size_t count;
-};
-
 static int check_command(const struct cs_args *args)
 {
     static const char *const allowed[] = {"design", "force"};
@@ -74,101 +70,149 @@ static int check_command(const struct cs_args *args)
     return CS_EXIT_HELD;
 }
 
-/* --force replaces tests, but no file of another kind. */
-static int check_files(const struct cs_args *args, const struct suite_files *files)
+/* ---- The files ---- */
+
+static const char *review_text(struct cs_arena *arena, const char *design)
 {
-    for (size_t i = 0; i < files->count; i++) {
-        const char *path = files->paths[i];
-        if (cs_os_type(path) == CS_OS_NOTHING) {
-            continue;
-        }
-        const enum cs_file_kind kind = cs_file_peek(args->arena, path).kind;
-        if (kind != CS_FILE_SCENARIO && kind != CS_FILE_SUITE) {
-            cs_say("%s already exists, and is no test: choose another folder. Nothing was written",
-                   path);
-            return CS_EXIT_USAGE;
-        }
-        if (!cs_args_has(args, "force")) {
-            cs_say("%s already exists; --force overwrites the tests. Nothing was written", path);
-            return CS_EXIT_USAGE;
-        }
+    struct cs_text text = {0}, out = {0};
+    cs_json_begin(&text, NULL, "{");
+    cs_json_text(&text, "title", "Design review");
+    cs_json_text(&text, "description",
+                 "The design must have no error or warning of clustersim check, and must meet each "
+                 "of its targets. This folder must have the tests that it needs.");
+    cs_json_text(&text, "review", design);
+    cs_text_puts(&text, "}");
+    cs_json_lay_out(&out, text.bytes);
+    cs_text_puts(&out, "\n");
+    cs_text_free(&text);
+    return cs_text_keep(arena, &out);
+}
+
+/* Takes the tests that are left out from the folder's review, and the design that it names. Returns
+ * an exit status, after messages. */
+static int read_review(struct cs_renewal *renewal, const char **reviewed)
+{
+    const char *path = cs_path_join(renewal->arena, renewal->folder, CS_REVIEW_FILE);
+    const enum cs_file_kind kind = cs_os_type(path) == CS_OS_FILE
+                                       ? cs_file_peek(renewal->arena, path).kind
+                                       : CS_FILE_OTHER;
+    if (kind != CS_FILE_SUITE && kind != CS_FILE_BAD) {
+        return CS_EXIT_HELD;
     }
+    struct cs_diags diags;
+    cs_diags_init(&diags, renewal->arena);
+    const struct cs_suite_file *review = cs_suite_load(renewal->arena, path, &diags);
+    if (review == NULL || cs_diags_any(&diags)) {
+        return cs_say_diags(&diags);
+    }
+    renewal->left_out = review->left_out;
+    *reviewed = review->review;
     return CS_EXIT_HELD;
 }
 
-static void put_review(const char *design, struct cs_text *out)
+static void add_entry(struct cs_renewal *renewal, const char *name, const char *text)
 {
-    struct cs_text text = {0};
-    cs_json_begin(&text, NULL, "{");
-    cs_json_text(&text, "title", "Design review");
-    cs_json_text(
-        &text, "description",
-        "An error or warning of clustersim check fails this test, unless the design accepts it.");
-    cs_json_text(&text, "review", design);
-    cs_text_puts(&text, "}");
-    cs_json_lay_out(out, text.bytes);
-    cs_text_puts(out, "\n");
-    cs_text_free(&text);
+    CS_APPEND(renewal->arena, renewal->entries,
+              renewal->count) = (struct cs_suite_entry){.name = name, .fresh = text};
 }
 
-static int make_texts(const struct cs_first *first, struct suite_files *files)
+static int make_texts(const struct cs_first *first, struct cs_renewal *renewal)
 {
+    struct cs_arena *arena = renewal->arena;
     const struct cs_test_file file = {first->design_json, first->design_path, "./" SCHEMA, NULL};
+    const struct cs_design_tests tests = cs_design_tests(arena, first->tested);
     int status = CS_EXIT_HELD;
-    for (size_t i = 0; i < files->tests.count && status == CS_EXIT_HELD; i++) {
-        status = cs_first_write_test(first, &files->tests.list[i], &file, &files->texts[i]);
+    for (size_t i = 0; i < tests.count && status == CS_EXIT_HELD; i++) {
+        if (!cs_is_left_out(renewal->left_out, tests.list[i].name)) {
+            struct cs_text text = {0};
+            status = cs_first_write_test(first, &tests.list[i], &file, &text);
+            add_entry(renewal, cs_arena_printf(arena, "%s.json", tests.list[i].name),
+                      cs_text_keep(arena, &text));
+        }
     }
-    put_review(first->design_path, &files->texts[files->tests.count]);
+    add_entry(renewal, CS_REVIEW_FILE, review_text(arena, first->design_path));
     return status;
 }
 
-static bool make_folders(struct cs_arena *arena, const char *folder, struct cs_text *why)
+/* A review that stays must be of this design, or the suite would vouch for another. */
+static int check_reviewed(const struct cs_args *args, const struct cs_renewal *renewal,
+                          const char *reviewed, const char *design)
 {
-    const char *above = cs_path_folder(arena, folder);
-    return (cs_os_type(above) != CS_OS_NOTHING || strlen(above) >= strlen(folder) ||
-            make_folders(arena, above, why)) &&
-           cs_os_make_folder(folder, why);
+    const struct cs_suite_entry *it = renewal->entries;
+    while (strcmp(it->name, CS_REVIEW_FILE) != 0) {
+        it++;
+    }
+    if (it->step != CS_FILE_EDITED ||
+        (reviewed != NULL && cs_os_is_same(cs_plan_design(args->arena, it->path, reviewed),
+                                           cs_args_value(args, "design")))) {
+        return CS_EXIT_HELD;
+    }
+    cs_say("%s reviews another design, and may have your edits: set its \"review\" to \"%s\", or "
+           "choose another folder. Nothing was written",
+           it->path, design);
+    return CS_EXIT_USAGE;
 }
 
-static int write_files(struct cs_arena *arena, const struct suite_files *files)
+/* Only editors need it, so the suite is whole without it. */
+static void write_schema(struct cs_arena *arena, const char *folder)
 {
     struct cs_text why = {0}, schema = {0};
-    const char *schema_path = cs_path_join(arena, files->folder, SCHEMA);
-    bool is_written = make_folders(arena, files->folder, &why);
-    for (size_t i = 0; is_written && i < files->count; i++) {
-        is_written = cs_output_now(CS_OUTPUT_AUTHORED, files->paths[i], files->texts[i].bytes,
-                                   files->texts[i].length, &why);
-    }
-    if (is_written && cs_os_type(schema_path) == CS_OS_NOTHING &&
-        cs_schema_write("scenario", &schema)) {
-        is_written = cs_output_now(CS_OUTPUT_AUTHORED, schema_path, schema.bytes, schema.length,
-                                   &why);
-    }
-    if (!is_written) {
+    const char *path = cs_path_join(arena, folder, SCHEMA);
+    if (cs_os_type(path) == CS_OS_NOTHING && cs_schema_write("scenario", &schema) &&
+        !cs_output_now(CS_OUTPUT_AUTHORED, path, schema.bytes, schema.length, &why)) {
         cs_say("%s", why.bytes);
     }
     cs_text_free(&why);
     cs_text_free(&schema);
-    return is_written ? CS_EXIT_HELD : CS_EXIT_ENVIRONMENT;
 }
 
-/* Runs the files as `clustersim test --strict` does. */
-static struct cs_suite run_files(struct cs_arena *arena, const struct suite_files *files)
+/* ---- The result ---- */
+
+/* The files of the entries, and then the folder's other scenarios of the same design. */
+static void plan_folder(const struct cs_renewal *renewal, const char *design, struct cs_plan *plan)
 {
-    const struct cs_case_rules rules = {
-        .max_events = CS_CASE_EVENTS, .repeat = 1, .strict = true, .options = " --strict"};
-    struct cs_plan plan = {.arena = arena};
+    struct cs_arena *arena = renewal->arena;
     struct cs_text why = {0};
-    for (size_t i = 0; i < files->count; i++) {
-        (void)!cs_plan_add(&plan, files->paths[i], &why); /* it was written a moment ago */
+    struct cs_map *added = cs_map_new(arena, renewal->count);
+    for (const struct cs_suite_entry *it = renewal->entries; it < renewal->entries + renewal->count;
+         it++) {
+        if (it->fresh != NULL) {
+            cs_map_put(added, it->name, 1);
+            (void)!cs_plan_add(plan, it->path, &why); /* it was read or written a moment ago */
+        }
+    }
+    struct cs_os_entry *files = NULL;
+    size_t count = 0;
+    const bool is_listed = cs_os_list(arena, renewal->folder, &files, &count, &why);
+    for (size_t i = 0; is_listed && i < count; i++) {
+        const char *path = cs_path_join(arena, renewal->folder, files[i].name);
+        if (files[i].type == CS_OS_FILE && cs_ends_with(path, ".json") &&
+            cs_map_find(added, files[i].name, 0) == 0) {
+            const struct cs_peek peek = cs_file_peek(arena, path);
+            if (peek.kind == CS_FILE_SCENARIO && peek.design != NULL &&
+                cs_os_is_same(cs_plan_design(arena, path, peek.design), design)) {
+                (void)!cs_plan_add(plan, path, &why);
+            }
+        }
     }
     cs_text_free(&why);
-    struct cs_suite_case *results = CS_NEW_ARRAY(arena, struct cs_suite_case, plan.count);
-    struct cs_suite suite = {.cases = results, .count = plan.count, .found = plan.count};
-    for (size_t i = 0; i < plan.count; i++) {
+}
+
+/* Runs the plan as `clustersim test --strict` does. */
+static struct cs_suite run_plan(struct cs_arena *arena, const struct cs_plan *plan)
+{
+    const struct cs_case_rules rules = {.rules = plan->rules,
+                                        .n_rules = plan->n_rules,
+                                        .max_events = CS_CASE_EVENTS,
+                                        .repeat = 1,
+                                        .strict = true,
+                                        .options = " --strict"};
+    struct cs_suite_case *results = CS_NEW_ARRAY(arena, struct cs_suite_case, plan->count);
+    struct cs_suite suite = {.cases = results, .count = plan->count, .found = plan->count};
+    for (size_t i = 0; i < plan->count; i++) {
         struct cs_arena *scratch = cs_arena_new(CS_ARENA_LIMIT);
         const char *golden = NULL;
-        cs_case_run(scratch, &plan.cases[i], &rules, &results[i], &golden);
+        cs_case_run(scratch, &plan->cases[i], &rules, &results[i], &golden);
         cs_case_keep(arena, &results[i]);
         cs_arena_free(scratch);
         suite.exit_status = cs_worse(suite.exit_status, results[i].exit_status);
@@ -177,25 +221,99 @@ static struct cs_suite run_files(struct cs_arena *arena, const struct suite_file
     return suite;
 }
 
-static int tell(const struct cs_args *args, const struct suite_files *files)
+static const char *say_limit(struct cs_arena *arena, cs_time limit)
+{
+    return limit == CS_NEVER ? "no limit" : cs_say_span(arena, (double)limit);
+}
+
+static void print_entry(struct cs_paper *paper, struct cs_arena *arena,
+                        const struct cs_suite_entry *entry)
+{
+    static const struct {
+        const char *label, *why;
+    } steps[] = {
+        [CS_FILE_ADDED] = {"added", NULL},
+        [CS_FILE_RENEWED] = {"renewed", NULL},
+        [CS_FILE_REMOVED] = {"removed", NULL},
+        [CS_FILE_EDITED] = {"kept",
+                            "It may have your edits. For a fresh one, delete it and run this "
+                            "command again."},
+        [CS_FILE_STRICTER] = {"kept", "A fresh one allows more. If that is right, add --force."},
+        [CS_FILE_SURPLUS] = {"kept", "A fresh suite has no such test. To remove it, add --force."}};
+    const struct cs_cell cells[] = {{steps[entry->step].label, 9, CS_INK_PLAIN},
+                                    {entry->name, 0, CS_INK_PLAIN}};
+    cs_paper_row(paper, 2, cells, CS_LEN(cells));
+    if (steps[entry->step].why != NULL) {
+        cs_paper_text(paper, 4, CS_INK_PLAIN, steps[entry->step].why);
+    }
+    for (size_t i = 0; i < entry->limits.count; i++) {
+        const struct cs_limit_change *it = &entry->limits.list[i];
+        cs_paper_text(paper, 4, CS_INK_FAINT,
+                      cs_arena_printf(arena,
+                                      entry->step == CS_FILE_RENEWED
+                                          ? "Limit for the %s: was %s, is now %s"
+                                          : "Limit for the %s: stays %s, would be %s",
+                                      it->what, say_limit(arena, it->before),
+                                      say_limit(arena, it->after)));
+    }
+}
+
+/* Returns whether the folder had none of the files. */
+static bool print_changes(struct cs_paper *paper, const struct cs_renewal *renewal, size_t cases)
+{
+    struct cs_arena *arena = renewal->arena;
+    size_t of[CS_FILE_SURPLUS + 1] = {0};
+    for (size_t i = 0; i < renewal->count; i++) {
+        of[renewal->entries[i].step]++;
+    }
+    if (of[CS_FILE_ADDED] == renewal->count) {
+        cs_paper_text(paper, 0, CS_INK_PLAIN,
+                      cs_arena_printf(arena,
+                                      "Wrote %zu tests to %s. Their time limits are the longest of "
+                                      "%d simulated runs plus %d %%.",
+                                      cases, renewal->folder, CS_TEST_RUNS,
+                                      CS_TEST_MARGIN_PERCENT));
+        return true;
+    }
+    const bool is_changed = of[CS_FILE_ADDED] + of[CS_FILE_RENEWED] + of[CS_FILE_REMOVED] > 0;
+    cs_paper_text(paper, 0, CS_INK_PLAIN,
+                  is_changed
+                      ? cs_arena_printf(arena, "Updated %s: %zu added, %zu renewed, %zu removed.",
+                                        renewal->folder, of[CS_FILE_ADDED], of[CS_FILE_RENEWED],
+                                        of[CS_FILE_REMOVED])
+                      : cs_arena_printf(arena, "No test in %s was changed.", renewal->folder));
+    for (const struct cs_suite_entry *it = renewal->entries; it < renewal->entries + renewal->count;
+         it++) { /* a review has nothing to renew */
+        if (it->step != CS_FILE_SAME &&
+            (it->step != CS_FILE_EDITED || strcmp(it->name, CS_REVIEW_FILE) != 0)) {
+            print_entry(paper, arena, it);
+        }
+    }
+    cs_paper_gap(paper);
+    return false;
+}
+
+static int tell(const struct cs_args *args, const struct cs_renewal *renewal)
 {
     struct cs_arena *arena = args->arena;
     struct cs_text out = {0}, command = {0};
     struct cs_paper paper;
-    const struct cs_suite suite = run_files(arena, files);
+    struct cs_plan plan = {.arena = arena};
+    plan.rules = cs_rule_ids(arena, &plan.n_rules);
+    plan_folder(renewal, cs_args_value(args, "design"), &plan);
+    if (!cs_review_judge_targets(&plan, 0)) {
+        cs_say("interrupted: the tests are written, but were not run");
+        return CS_EXIT_INTERRUPTED;
+    }
+    const struct cs_suite suite = run_plan(arena, &plan);
     if (!cs_paper_for(args, &out, &paper)) {
         return CS_EXIT_USAGE;
     }
-    cs_paper_text(&paper, 0, CS_INK_PLAIN,
-                  cs_arena_printf(arena,
-                                  "Wrote %zu tests to %s. Their time limits are the longest of %d "
-                                  "simulated runs plus %d %%.",
-                                  files->count, files->folder, CS_TEST_RUNS,
-                                  CS_TEST_MARGIN_PERCENT));
+    const bool is_new = print_changes(&paper, renewal, suite.count);
     cs_text_puts(&command, "clustersim test");
-    cs_add_path(&command, files->folder);
+    cs_add_path(&command, renewal->folder);
     cs_text_puts(&command, " --strict");
-    cs_suite_new_screen(&paper, arena, &suite, command.bytes);
+    cs_suite_new_screen(&paper, arena, &suite, command.bytes, is_new);
     cs_warnings_print(args, &paper);
     const int status = cs_put(&out, suite.exit_status);
     cs_text_free(&out);
@@ -207,27 +325,27 @@ int cs_init_suite(const struct cs_args *args)
 {
     struct cs_arena *arena = args->arena;
     struct cs_first first = {0};
+    const char *reviewed = NULL;
     int status = check_command(args);
-    struct suite_files files = {
-        .folder = status == CS_EXIT_HELD ? cs_path_settle(arena, args->operands[1]) : NULL};
-    status = status == CS_EXIT_HELD ? cs_first_read_design(args, files.folder, &first) : status;
+    struct cs_renewal renewal = {
+        .arena = arena,
+        .folder = status == CS_EXIT_HELD ? cs_path_settle(arena, args->operands[1]) : NULL,
+        .may_loosen = cs_args_has(args, "force")};
+    status = status == CS_EXIT_HELD ? cs_first_read_design(args, renewal.folder, &first) : status;
+    status = status == CS_EXIT_HELD ? read_review(&renewal, &reviewed) : status;
     if (status != CS_EXIT_HELD) {
         return status;
     }
     first.tested = cs_tested_of(arena, first.design);
-    files.tests = cs_design_tests(arena, first.tested);
-    files.count = files.tests.count + 1;
-    files.paths = CS_NEW_ARRAY(arena, const char *, files.count);
-    files.texts = CS_NEW_ARRAY(arena, struct cs_text, files.count);
-    for (size_t i = 0; i < files.count; i++) {
-        const char *name = i < files.tests.count ? files.tests.list[i].name : "design-review";
-        files.paths[i] = cs_path_join(arena, files.folder, cs_arena_printf(arena, "%s.json", name));
+    renewal.design = first.design_json;
+    status = make_texts(&first, &renewal);
+    status = status == CS_EXIT_HELD ? cs_renewal_plan(&renewal) : status;
+    status = status == CS_EXIT_HELD ? check_reviewed(args, &renewal, reviewed, first.design_path)
+                                    : status;
+    status = status == CS_EXIT_HELD ? cs_renewal_write(&renewal) : status;
+    if (status != CS_EXIT_HELD) {
+        return status;
     }
-    status = check_files(args, &files);
-    status = status == CS_EXIT_HELD ? make_texts(&first, &files) : status;
-    status = status == CS_EXIT_HELD ? write_files(arena, &files) : status;
-    for (size_t i = 0; i < files.count; i++) {
-        cs_text_free(&files.texts[i]);
-    }
-    return status == CS_EXIT_HELD ? tell(args, &files) : status;
+    write_schema(arena, renewal.folder);
+    return tell(args, &renewal);
 }

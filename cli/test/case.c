@@ -6,12 +6,11 @@
 #include "cli/cli.h"
 #include "cli/paths.h"
 #include "cli/system/os.h"
-#include "cli/test/running.h"
+#include "cli/test/review.h"
 #include "cli/warnings.h"
 #include "models/run.h"
 #include "reports/document/document.h"
 #include "reports/story/explain.h"
-#include "scenarios/src/check/check.h"
 #include "scenarios/src/reader/file.h"
 #include "scenarios/src/reader/json.h"
 #include "sim/kernel/kernel.h"
@@ -338,8 +337,11 @@ static void list_targets(struct cs_running *run, const struct cs_judgement *judg
     for (size_t i = 0; i < judgement->expectation_count; i++) {
         const struct cs_expect_verdict *it = &judgement->expectations[i];
         if (it->is_target) {
+            const bool is_of_design = i < (size_t)run->scenario->n_expectations &&
+                                      run->scenario->expectations[i].line == 0;
             targets[run->result->n_targets++] = (struct cs_case_target){
-                cs_arena_printf(run->arena, "%s (%s)", it->expected, file), it->tested};
+                cs_arena_printf(run->arena, "%s (%s)", it->expected, file),
+                is_of_design ? file : NULL, it->tested};
         }
     }
 }
@@ -442,26 +444,13 @@ static void review(struct cs_running *run)
 {
     struct cs_diags diags;
     cs_diags_init(&diags, run->arena);
-    const struct cs_review *found = cs_review_load(
-        run->arena, run->planned->design, &(struct cs_load_options){.regular = true}, &diags);
-    if (found == NULL) {
+    if (run->planned->judged != NULL) {
+        *run->result = *run->planned->judged;
+    } else if (run->planned->is_target) {
+        (void)cs_case_add_problem(run, "file", "The design was changed while it was tested");
+        cs_case_fail(run, CS_OUTCOME_ERROR, CS_EXIT_ENVIRONMENT);
+    } else if (!cs_review_run(run, &diags)) {
         tell_mistakes(run, &diags);
-        return;
-    }
-    for (size_t i = 0; i < found->n_findings; i++) {
-        const struct cs_finding *finding = found->sorted[i];
-        const struct cs_check *check = &cs_checks[finding->check];
-        if (check->severity != CS_SEVERITY_ADVICE) {
-            struct cs_problem *problem = cs_case_add_problem(
-                run, "review",
-                cs_arena_printf(run->arena, "%s %s: %s. %s",
-                                check->severity == CS_SEVERITY_ERROR ? "Error" : "Warning",
-                                check->id, finding->found, check->what_to_do));
-            problem->id = check->id;
-            problem->file = finding->file;
-            problem->line = finding->line;
-            cs_case_fail(run, CS_OUTCOME_FAILED, CS_EXIT_FAILED);
-        }
     }
 }
 
@@ -514,13 +503,7 @@ static void add_run(const struct cs_running *run, struct cs_text *command)
 static const char *replay_of(const struct cs_running *run)
 {
     struct cs_text command = {0};
-    if (run->planned->is_review) {
-        cs_text_puts(&command, "clustersim check");
-        cs_add_path(&command, cs_path_settle(run->arena, run->planned->design));
-        cs_text_puts(&command, " --strict");
-    } else {
-        (is_of_suites(run) ? add_test : add_run)(run, &command);
-    }
+    (is_of_suites(run) ? add_test : add_run)(run, &command);
     return cs_text_keep(run->arena, &command);
 }
 
@@ -586,7 +569,7 @@ void cs_case_run(struct cs_arena *arena, const struct cs_planned *planned,
         }
         *golden = cs_golden_compare(&run);
     }
-    result->replay = replay_of(&run);
+    result->replay = planned->is_review ? result->replay : replay_of(&run);
 }
 
 void cs_case_add_golden(struct cs_arena *arena, const struct cs_planned *planned,
@@ -684,11 +667,13 @@ void cs_case_keep(struct cs_arena *arena, struct cs_suite_case *result)
                                                   result->n_targets + 1);
     for (size_t i = 0; i < result->n_targets; i++) {
         targets[i] = (struct cs_case_target){cs_arena_strdup(arena, result->targets[i].text),
+                                             cs_arena_strdup(arena, result->targets[i].design),
                                              result->targets[i].is_tested};
     }
     result->targets = targets;
     result->golden_file = cs_arena_strdup(arena, result->golden_file);
     result->golden_diff = cs_arena_strdup(arena, result->golden_diff);
+    result->finding = cs_arena_strdup(arena, result->finding);
     result->title = cs_arena_strdup(arena, result->title);
     result->replay = cs_arena_strdup(arena, result->replay);
 }

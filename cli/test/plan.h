@@ -2,7 +2,9 @@
 #ifndef CS_PLAN_H
 #define CS_PLAN_H
 
-#include "scenarios/src/reader/diag.h"
+#include "scenarios/src/reader/suite.h"
+
+struct cs_suite_case;
 
 /* A test case: a scenario, and how to run it. */
 struct cs_planned {
@@ -20,10 +22,14 @@ struct cs_planned {
     const char *group; /* its name without the random seed, if the suite has several; NULL */
     bool has_seed;     /* not the scenario's own */
     uint64_t seed;
-    const struct cs_diags *mistakes; /* why it cannot run, if that is known already; NULL */
-    bool is_suite;                   /* the errors are those of the suite, or of its paths */
-    bool is_review;                  /* no scenario, but the review of `design` */
-    bool is_story;                   /* a golden file without a scenario */
+    const struct cs_diags *mistakes;   /* why it cannot run, if that is known already; NULL */
+    bool is_suite;                     /* the errors are those of the suite, or of its paths */
+    bool is_review;                    /* no scenario, but the review of `design` */
+    struct cs_left_out_tests left_out; /* of a review */
+    bool is_target;                    /* a review of one target, the goal at this place */
+    size_t goal;
+    const struct cs_suite_case *judged; /* its result, from cs_review_judge_targets */
+    bool is_story;                      /* a golden file without a scenario */
 };
 
 /* Files that are ignored in folders. */

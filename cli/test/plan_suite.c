@@ -10,6 +10,7 @@
 #include "cli/paths.h"
 #include "cli/system/os.h"
 #include "cli/test/planning.h"
+#include "cli/test/review.h"
 #include "scenarios/src/reader/file.h"
 #include "scenarios/src/reader/load.h"
 #include "scenarios/src/reader/suite.h"
@@ -370,7 +371,8 @@ static bool refuse_review_above(struct planning *planning, const char *design)
     const char *meant = cs_arena_printf(arena, "../%s", name);
     const char *message = cs_arena_printf(
         arena,
-        "The design %s does not exist. The path is relative to the suite's folder. Write %s.",
+        "The design %s does not exist. The path is relative to the suite's folder. Write %s. If "
+        "the design has moved, write its new path.",
         cs_diag_quote(arena, design, strlen(design)), cs_diag_quote(arena, meant, strlen(meant)));
     planning->diags->file_failed = true;
     cs_diags_add(planning->diags,
@@ -387,7 +389,7 @@ static void add_review(struct planning *planning)
     if (refuse_review_above(planning, design)) {
         return;
     }
-    *cs_plan_new_case(planning->plan) = (struct cs_planned){
+    const struct cs_planned review = {
         .name = suite->n_paths == 0 ? planning->name
                                     : cs_arena_printf(arena, "%s:review", planning->name),
         .file = planning->file,
@@ -396,7 +398,9 @@ static void add_review(struct planning *planning)
         .title = suite->title,
         .tags = suite->tags,
         .n_tags = suite->n_tags,
+        .left_out = suite->left_out,
         .is_review = true};
+    cs_review_plan(planning->plan, review);
 }
 
 void cs_plan_add_suite(struct cs_plan *plan, const char *file)

@@ -6,10 +6,14 @@
 struct cs_suite_case cs_required_targets(struct cs_arena *arena, const struct cs_suite_case *cases,
                                          size_t count)
 {
-    struct cs_map *done = cs_map_new(arena, 16); /* tested, or reported */
+    struct cs_map *done = cs_map_new(arena, 16);     /* tested, or reported */
+    struct cs_map *reviewed = cs_map_new(arena, 16); /* designs whose review has the last word */
     size_t total = 0;
     for (const struct cs_suite_case *it = cases; it < cases + count; it++) {
         for (size_t i = 0; i < it->n_targets; i++, total++) {
+            if (it->is_target) {
+                cs_map_put(reviewed, it->targets[i].design, 1);
+            }
             if (it->targets[i].is_tested) {
                 cs_map_put(done, it->targets[i].text, 1);
             }
@@ -22,7 +26,9 @@ struct cs_suite_case cs_required_targets(struct cs_arena *arena, const struct cs
                                    .problems = problems};
     for (const struct cs_suite_case *it = cases; it < cases + count; it++) {
         for (size_t i = 0; i < it->n_targets; i++) {
-            if (cs_map_find(done, it->targets[i].text, 0) == 0) {
+            const char *design = it->is_target ? NULL : it->targets[i].design;
+            if (cs_map_find(done, it->targets[i].text, 0) == 0 &&
+                (design == NULL || cs_map_find(reviewed, design, 0) == 0)) {
                 cs_map_put(done, it->targets[i].text, 1);
                 problems[result.n_problems++] = (struct cs_problem){
                     .kind = "undecided",

@@ -154,11 +154,13 @@ static int exit_status(const struct cs_args *args, const struct cs_weak_points *
     }
     int status = fails ? CS_EXIT_FAILED : CS_EXIT_HELD;
     if (points->verdict != CS_TARGET_NONE) {
-        status = cs_worse(status, cs_status_of_target(args, "target", points->verdict));
+        status = cs_worse(status,
+                          cs_status_of_target(args, "target", points->verdict, points->accepted));
     }
+    status = cs_worse(status, points->n_undecided > 0 ? CS_EXIT_UNDECIDED : CS_EXIT_HELD);
     for (size_t i = 0; i < points->n_untested; i++) {
         const char *target = cs_arena_printf(args->arena, "target for %s", points->untested[i]);
-        status = cs_worse(status, cs_status_of_target(args, target, CS_TARGET_NONE));
+        status = cs_worse(status, cs_status_of_target(args, target, CS_TARGET_NONE, NULL));
     }
     return status;
 }

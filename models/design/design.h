@@ -417,6 +417,12 @@ struct cs_not_simulated {
     const char *type; /* as Windows calls it: "Virtual Machine"; NULL: not given */
 };
 
+/* Why the owner lives with the miss of each limit; NULL: it is not accepted. */
+struct cs_accepted_misses {
+    const char *outage[CS_AFTER_TYPES]; /* by the type for which the limit is given */
+    const char *data_loss, *availability;
+};
+
 /* What the owner of the cluster asks for: of a service that people use, else of a role. */
 struct cs_service_target {
     const char *subject; /* "client/Log in", "group/App" */
@@ -434,6 +440,7 @@ struct cs_service_target {
     int n_databases;
     const char *unstored; /* what nobody stores while it is unavailable, "footage"; NULL: nothing */
     int64_t availability; /* share of the time, in millionths; 0: no target */
+    struct cs_accepted_misses accepted;
     struct {
         const char *file; /* NULL: unknown */
         uint32_t line;
@@ -446,6 +453,13 @@ cs_time cs_outage_limit(const struct cs_service_target *target, enum cs_failure_
 /* The type under which that limit was given; CS_AFTER_OTHER: `longest_outage`, or none. */
 enum cs_failure_type cs_outage_limit_type(const struct cs_service_target *target,
                                           enum cs_failure_type type);
+
+/* Why a miss of that limit is accepted; NULL. */
+static inline const char *cs_accepted_miss(const struct cs_service_target *target,
+                                           enum cs_failure_type type)
+{
+    return target->accepted.outage[cs_outage_limit_type(target, type)];
+}
 
 /* The reverse: bits of the types of failure after which the limit given for `type` applies. */
 unsigned cs_types_limited_by(const struct cs_service_target *target, enum cs_failure_type type);
@@ -739,6 +753,7 @@ struct cs_crew {
 
 /* Expectations travel in the trace as they are: see the kind "expect". */
 struct cs_expectation {
+    const char *accepted; /* of a target: why a miss fails nothing; NULL */
     const char *id;      /* given, or "e1", … */
     const char *form;    /* "within" …: see docs/specification/trace-records.md */
     const char *subject; /* "group/…", "node/…", "vote/<node>", "cluster/…", "rule/…" … */

@@ -111,7 +111,7 @@ static int shared_disk_of(const struct cs_design *design, int drive)
 
 int cs_disk_of_path(const struct cs_design *design, const char *path)
 {
-    return shared_disk_of(design, drive_of(path));
+    return shared_disk_of(design, cs_own_drive(design, path));
 }
 
 static struct cs_data_place place_of_drive(const struct cs_design *design, int database, int drive)

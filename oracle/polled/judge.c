@@ -333,6 +333,9 @@ const struct cs_polled_judgement *cs_polled_judge(struct cs_arena *arena,
     for (size_t i = 0; i < all->count; i++) {
         judge_one(&judge, &request->judgement->expectations[i], &all->list[i]);
     }
+    for (struct cs_polled_verdict *it = all->list; it < all->list + all->count; it++) {
+        it->fail_expected |= it->verdict == CS_VERDICT_FAIL && cs_expect_is_accepted(it->expect);
+    }
     for (size_t i = 0; i < all->count; i++) {
         if (cs_expect_form_named(all->list[i].expect->what) == MISSED) {
             accept_miss(all, &all->list[i]);

@@ -100,6 +100,9 @@ void cs_suite_case_json(struct cs_text *out, const struct cs_suite_case *test)
     if (test->skipped_because != NULL) {
         put_member(out, "skipped_because", test->skipped_because);
     }
+    if (test->finding != NULL) {
+        put_member(out, "finding", test->finding);
+    }
     if (test->has_run) {
         put_hex(out, "seed", "0x%" PRIx64, test->seed);
         cs_json_integer(out, "simulated_us", test->simulated);

@@ -33,10 +33,13 @@ struct screen {
 /* The lower, the more important; -1: there is nothing to say. */
 static int rank_of(const struct cs_suite_case *test)
 {
-    static const int ranks[CS_OUTCOMES] = {-1, 1, 2, 0, -1};
-    return test->golden == CS_GOLDEN_DELETED   ? 5
-           : test->golden == CS_GOLDEN_UPDATED ? 3
-           : test->golden == CS_GOLDEN_CREATED ? 4
+    static const int ranks[CS_OUTCOMES] = {-1, 2, 3, 0, -1};
+    if (test->is_target && test->outcome == CS_OUTCOME_FAILED) {
+        return 1;
+    }
+    return test->golden == CS_GOLDEN_DELETED   ? 6
+           : test->golden == CS_GOLDEN_UPDATED ? 4
+           : test->golden == CS_GOLDEN_CREATED ? 5
                                                : ranks[test->outcome];
 }
 
@@ -88,7 +91,7 @@ static void take(struct screen *screen, const struct cs_suite_finding *finding,
 
 static void find_worst(struct screen *screen)
 {
-    enum { RANKS = 6 };
+    enum { RANKS = 7 };
     struct cs_suite_findings findings = {.arena = screen->arena};
     struct block last_left = {0};
     for (size_t i = 0; i < screen->count; i++) {
@@ -233,21 +236,23 @@ void cs_suite_screen(struct cs_paper *paper, struct cs_arena *arena, const struc
 }
 
 void cs_suite_new_screen(struct cs_paper *paper, struct cs_arena *arena,
-                         const struct cs_suite *suite, const char *command)
+                         const struct cs_suite *suite, const char *command, bool lists_all)
 {
     enum { MOST_PROBLEMS = 2 };
     const struct screen screen = {.arena = arena, .suite = suite};
-    const size_t failed = suite->count - suite->of[CS_OUTCOME_PASSED];
-    cs_paper_text(
-        paper, 0, failed == 0 ? CS_INK_GOOD : CS_INK_BAD,
-        failed == 0
-            ? "PASSED: The design passes all of them."
-            : cs_arena_printf(arena, "FAILED: The design already fails %zu of them.", failed));
+    const size_t failed = suite->count - suite->of[CS_OUTCOME_PASSED] -
+                          suite->of[CS_OUTCOME_SKIPPED];
+    struct cs_text verdict = {0};
+    cs_suite_verdict(suite, &verdict);
+    cs_paper_text(paper, 0, failed == 0 ? CS_INK_GOOD : CS_INK_BAD, cs_text_keep(arena, &verdict));
     cs_paper_gap(paper);
     bool misses_target = false, has_finding = false;
     for (const struct cs_suite_case *test = suite->cases; test < suite->cases + suite->count;
          test++) {
-        const char *name = cs_file_name(test->file);
+        if (test->outcome == CS_OUTCOME_PASSED && !lists_all) {
+            continue;
+        }
+        const char *name = test->is_target ? test->title : cs_file_name(test->file);
         const struct cs_cell cells[] = {
             {cs_outcome_text(test->outcome), 9,
              test->outcome == CS_OUTCOME_PASSED ? CS_INK_GOOD : CS_INK_BAD},
@@ -255,8 +260,9 @@ void cs_suite_new_screen(struct cs_paper *paper, struct cs_arena *arena,
         cs_paper_row(paper, 2, cells, CS_LEN(cells));
         for (size_t i = 0; i < test->n_problems; i++) {
             const struct cs_problem *problem = &test->problems[i];
-            misses_target |= problem->id != NULL &&
-                             strncmp(problem->id, "target ", strlen("target ")) == 0;
+            misses_target |= strcmp(problem->kind, "target") == 0 ||
+                             (problem->id != NULL &&
+                              strncmp(problem->id, "target ", strlen("target ")) == 0);
             has_finding |= strcmp(problem->kind, "review") == 0;
             if (i < MOST_PROBLEMS) {
                 cs_paper_text(paper, 4, CS_INK_PLAIN, sentence_of(&screen, problem));
@@ -267,20 +273,20 @@ void cs_suite_new_screen(struct cs_paper *paper, struct cs_arena *arena,
                           cs_arena_printf(arena, "and %zu more", test->n_problems - MOST_PROBLEMS));
         }
     }
-    cs_paper_gap(paper);
-    if (failed > 0) {
-        cs_paper_text(paper, 0, CS_INK_PLAIN,
-                      "Correct the design, and write the tests again with --force.");
+    if (lists_all || failed > 0) {
+        cs_paper_gap(paper);
+    }
+    if (misses_target) {
+        cs_paper_text(
+            paper, 0, CS_INK_PLAIN,
+            "`clustersim assess` finds the changes with which a design meets its targets. "
+            "To accept a miss, name its type of failure or its limit in the design's target, such "
+            "as \"Accepted\": {\"Storage\": \"the reason\"}");
     }
     if (has_finding) {
         cs_paper_text(paper, 0, CS_INK_PLAIN,
                       "To accept a finding, add it to the design: \"Accepted\": {\"CHK-ID\": \"the "
                       "reason\"}");
-    }
-    if (misses_target) {
-        cs_paper_text(paper, 0, CS_INK_PLAIN,
-                      "To accept a missed target, add it to \"expect\" of the test: {\"target\": "
-                      "\"SERVICE\", \"is\": \"missed\"}");
     }
     cs_paper_text(paper, 0, CS_INK_PLAIN, "Run them in your build:");
     cs_screen_command(paper, command, "Run clustersim test with the folder and --strict.");

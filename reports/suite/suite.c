@@ -40,7 +40,11 @@ void cs_suite_count(struct cs_suite *suite)
 
 bool cs_suite_is_partial(const struct cs_suite *suite)
 {
-    return suite->interrupted || suite->of[CS_OUTCOME_SKIPPED] > 0 || suite->found > suite->count;
+    bool is = suite->interrupted || suite->found > suite->count;
+    for (size_t i = 0; i < suite->count; i++) { /* a target is skipped if nothing tests it */
+        is = is || (suite->cases[i].outcome == CS_OUTCOME_SKIPPED && !suite->cases[i].is_target);
+    }
+    return is;
 }
 
 /* ---- Causes ---- */
@@ -183,6 +187,10 @@ void cs_suite_case_text(struct cs_paper *paper, const struct cs_suite_case *test
         print_problem(paper, &test->problems[i]);
     }
     print_expected(paper, test, true);
+    if (test->finding != NULL && test->outcome == CS_OUTCOME_PASSED) {
+        cs_paper_text(paper, 2, CS_INK_FAINT,
+                      test->n_accepted > 0 ? test->accepted[0] : test->finding);
+    }
     if (wrote) {
         struct cs_text text = {0};
         cs_text_printf(&text, "%s %s", cs_golden_state_text(test->golden), test->golden_file);
@@ -323,13 +331,20 @@ void cs_suite_notes(const struct cs_suite *suite, bool important, struct cs_text
     }
     note(out, count_unasked(suite), "test case sets no expectations",
          "test cases set no expectations");
-    size_t untested = 0, accepting = 0;
+    size_t untested = 0, accepting = 0, targets = 0, idle = 0, left_out = 0;
     for (size_t i = 0; i < suite->count; i++) {
+        left_out += suite->cases[i].n_left_out;
+        targets += suite->cases[i].is_target;
+        idle += suite->cases[i].is_target && suite->cases[i].outcome == CS_OUTCOME_SKIPPED;
         untested += suite->cases[i].untested > 0;
         accepting += suite->cases[i].n_accepted > 0;
     }
     note(out, accepting, "test case accepts a missed target", "test cases accept missed targets");
-    note(out, untested, "test case leaves a target untested", "test cases leave targets untested");
+    note(out, left_out, "test is left out on purpose", "tests are left out on purpose");
+    note(out, idle, "target applies to no failure of the design",
+         "targets apply to no failure of the design");
+    note(out, targets > 0 ? 0 : untested, "test case leaves a target untested",
+         "test cases leave targets untested");
     note(out, golden[CS_GOLDEN_CREATED], "golden file created", "golden files created");
     note(out, golden[CS_GOLDEN_UPDATED], "golden file updated", "golden files updated");
     note(out, golden[CS_GOLDEN_DELETED], "golden file deleted", "golden files deleted");

@@ -21,7 +21,7 @@ const char *cs_outcome_text(enum cs_outcome outcome);
 struct cs_problem {
     const char *kind;          /* "expectation", "rule", "action", "undecided", "nothing-checked",
                                   "golden", "repeat", "limit", "mistake", "file",
-                                  "random", "warning", "review" */
+                                  "random", "warning", "review", "target", "missing-test" */
     const char *id;            /* of the expectation, rule or action; NULL */
     const char *sentence;      /* what was expected, and what happened instead */
     const char *file;          /* the file that it is about; NULL: unknown */
@@ -97,8 +97,12 @@ struct cs_suite_case {
     size_t untested;            /* targets without their failure, beside what was tested */
     const char **accepted;      /* misses of targets that the scenario accepts, as sentences */
     size_t n_accepted;
+    bool is_target;      /* the verdict on a target of a design, after all single failures */
+    size_t n_left_out;   /* of a review: tests that its suite lacks on purpose */
+    const char *finding; /* sentences on what decides that target, or on those tests; NULL */
     const struct cs_case_target {
-        const char *text; /* what it asks for, as a clause, with the file of its design */
+        const char *text;   /* what it asks for, as a clause, with the file of its design */
+        const char *design; /* that file, if the target is the design's; else NULL */
         bool is_tested;
     } * targets; /* only with --require-targets */
     size_t n_targets;
@@ -160,9 +164,9 @@ void cs_suite_screen(struct cs_paper *paper, struct cs_arena *arena, const struc
                      const char *details);
 
 /* The result of tests that were just written: each that fails with its first problems, and the
- * command that runs them all. */
+ * command that runs them all. With `lists_all`, also those that pass. */
 void cs_suite_new_screen(struct cs_paper *paper, struct cs_arena *arena,
-                         const struct cs_suite *suite, const char *command);
+                         const struct cs_suite *suite, const char *command, bool lists_all);
 
 /* The same as JSON, one object and a newline each. `listed`: a test case of --list. */
 void cs_suite_listed_json(struct cs_text *out, const struct cs_suite_case *test);

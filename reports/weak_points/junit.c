@@ -58,6 +58,8 @@ static void add_failure(struct cs_junit *junit, const struct cs_weak_summary *su
     struct cs_junit_case test = {.classname = summary->points->file, .name = failure->name};
     if (failure->missed) {
         tell_miss(summary, failure, &test);
+        test.outcome = summary->points->accepted != NULL ? CS_JUNIT_SKIPPED : test.outcome;
+        test.type = summary->points->accepted != NULL ? NULL : test.type;
     } else if (summary->points->n_targets == 0) {
         test.outcome = CS_JUNIT_SKIPPED;
         test.message = "the design has no outage target for failures";
@@ -118,8 +120,8 @@ static void add_losses(struct cs_junit *junit, const struct cs_weak_summary *sum
         const struct cs_weak_loss *loss = &points->losses[i];
         struct cs_junit_case test = {.classname = points->file, .name = loss->name};
         if (loss->is_missed) {
-            test.outcome = CS_JUNIT_FAILURE;
-            test.type = "target";
+            test.outcome = loss->accepted != NULL ? CS_JUNIT_SKIPPED : CS_JUNIT_FAILURE;
+            test.type = loss->accepted != NULL ? NULL : "target";
             test.message = cs_weak_say_loss(&summary->words, loss);
             test.text = escaped(summary->words.arena, &test.message, 1);
         }

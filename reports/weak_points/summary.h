@@ -197,6 +197,11 @@ const char *cs_weak_say_data_at_risk(const struct cs_weak_words *words,
 /* The verdict on a target for data loss, in sentences. */
 const char *cs_weak_say_loss(const struct cs_weak_words *words, const struct cs_weak_loss *loss);
 
+/* The command that replays the outage in the design of this file. */
+const char *cs_weak_replay_in(struct cs_arena *arena, const char *file,
+                              const struct cs_weak_failure *failure,
+                              const struct cs_weak_outage *outage);
+
 /* ---- effects.c ---- */
 
 /* Sets what the row says about outages and downtime a year, from its finding. */

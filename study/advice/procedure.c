@@ -5,6 +5,7 @@
 #include "oracle/oracle.h"
 #include "study/advice/finders.h"
 #include "study/advice/run.h"
+#include "study/configurator.h"
 #include "study/replications.h"
 
 static bool is_pause(const struct cs_action_spec *action)
@@ -29,50 +30,17 @@ static int configurator_of(const struct cs_scenario *scenario)
     return found;
 }
 
-/* Adds an action on a resource; `more` is further members, each after a comma. */
-static void add_action(const struct cs_evidence *e, struct cs_candidate *c, const char *at,
-                       const char *verb, int resource, const char *more)
-{
-    const char *name = cs_as_json(e->arena, e->scenario->design->resources[resource].name);
-    cs_candidate_set(e->arena, c,
-                     cs_arena_printf(e->arena,
-                                     "{\"at\":\"%s\",\"do\":\"%s\",\"resource\":%s,"
-                                     "\"mayHaveNoEffect\":true%s}",
-                                     at, verb, name, more),
-                     "actions[+]");
-}
-
-static void add_for_services(const struct cs_evidence *e, struct cs_candidate *c, int group,
-                             const char *at, const char *verb)
-{
-    const struct cs_design *design = e->scenario->design;
-    for (int i = 0; i < design->n_components; i++) {
-        int resource = design->components[i].resource;
-        if (resource != CS_NONE && design->resources[resource].group == group) {
-            add_action(e, c, at, verb, resource, "");
-        }
-    }
-}
-
-/* The steps and the times of the scenario xp-configuration-windows-way. */
-static void replace_actions(const struct cs_evidence *e, struct cs_candidate *c, int configurator,
-                            int manager)
+static void replace_actions(const struct cs_evidence *e, struct cs_candidate *c, int configurator)
 {
     const struct cs_action_spec *action = &e->scenario->actions[configurator];
-    const struct cs_design *design = e->scenario->design;
-    struct cs_text object = {0};
-    cs_member_add(&object, "at", "11m");
-    cs_member_add(&object, "do", cs_verbs[action->verb].name);
-    cs_member_add(&object, "node", design->nodes[action->node].name);
-    cs_member_add(&object, "address", action->address.text);
+    const struct cs_configurator_steps steps = cs_configurator_steps(
+        e->arena, e->scenario->design, action->node, action->address.text);
     cs_candidate_set(e->arena, c, "[]", "expect");
     cs_candidate_set(e->arena, c, "[]", "actions");
     cs_candidate_set(e->arena, c, "40m", "until");
-    int group = design->resources[manager].group;
-    add_action(e, c, "9m", "Set-Property", manager, ",\"property\":\"RestartAction\",\"value\":0");
-    add_for_services(e, c, group, "10m", "Stop-ClusterResource");
-    cs_candidate_set(e->arena, c, cs_object_end(e->arena, &object), "actions[+]");
-    add_for_services(e, c, group, "13m", "Start-ClusterResource");
+    for (size_t i = 0; i < steps.count; i++) {
+        cs_candidate_set(e->arena, c, steps.list[i], "actions[+]");
+    }
 }
 
 /* Whether the Server Configurator did its work, and all services are back. */
@@ -140,7 +108,7 @@ bool cs_advise_procedure(const struct cs_advised_run *run, const struct cs_evide
         return false;
     }
     *advice = cs_advice_of(e->arena, design, &candidate);
-    replace_actions(e, &candidate, configurator, design->components[manager].resource);
+    replace_actions(e, &candidate, configurator);
     const struct cs_scenario *scenario = cs_changed_run(e->arena, run, candidate.changes);
     if (scenario == NULL) {
         return false;

@@ -90,33 +90,18 @@ const struct cs_confirmed *cs_confirmed_of(const struct cs_search *search, cs_up
     return it;
 }
 
-static void judge_chances(const struct cs_goals *goals, const struct cs_evaluation *it)
-{
-    for (size_t g = 0; g < goals->count; g++) {
-        const struct cs_goal *goal = &goals->list[g];
-        struct cs_goal_standing *standing = &it->judged.standings[g];
-        if (goal->kind == CS_GOAL_AVAILABILITY && standing->result != CS_TARGET_MISSED) {
-            const char *subject = goals->subjects[goal->subject].id;
-            cs_set_likely(standing, goal,
-                          cs_likely_downtime(cs_sizing_most_down(cs_full_sizing(it), subject)));
-        }
-    }
-}
-
 const struct cs_confirmed *cs_search_confirm(struct cs_search *search, cs_upgrade_set set)
 {
     if (cs_confirmed_of(search, set) != NULL) {
         return cs_confirmed_of(search, set);
     }
-    const struct cs_effort effort = {CS_BY_YEARS, true, set == 0 && search->is_users, 0};
     const struct cs_changes changes = cs_changes_of_set(search, set);
-    const struct cs_evaluation *it = cs_evaluate(search->arena, search->evaluator,
-                                                 search->upgrades->source, changes, effort,
-                                                 &search->workers);
+    const struct cs_evaluation *it = cs_evaluate_fully(
+        search->arena, search->evaluator, search->upgrades->source, changes,
+        set == 0 && search->is_users, true, &search->workers);
     if (it == NULL) {
         return NULL;
     }
-    judge_chances(&search->evaluator->goals, it);
     struct cs_combination *combination = cs_combination_new(search->arena, search->upgrades, set,
                                                             set);
     combination->downtimes = it->downtimes;

@@ -1,6 +1,7 @@
 /* Finds a design's downtime with the effort that was asked for, and has its goals judged. */
 #include "study/evaluation/evaluation.h"
 
+#include "study/evaluation/chances.h"
 #include "study/evaluation/failures/screen.h"
 #include "study/evaluation/limits.h"
 #include "study/evaluation/remembered.h"
@@ -218,7 +219,7 @@ static bool simulate(const struct order *order, struct cs_evaluation *it)
                               !cs_stand_in_failures(arena, goals, trial, it->judged))) {
         return false;
     }
-    if (it->causes != NULL) {
+    if (it->causes != NULL || effort.downtime == CS_NO_DOWNTIME) {
         return true;
     }
     const struct cs_scenario *campaign = cs_source_campaign(arena, order->source, order->changes,
@@ -245,7 +246,7 @@ const struct cs_evaluation *cs_evaluate(struct cs_arena *arena,
     it->memo = memo;
     order.workers.memo = memo;
     /* A confirmation needs its table and its years, which are kept where they are made. */
-    const bool is_screening = effort.downtime != CS_BY_YEARS;
+    const bool is_screening = effort.downtime < CS_BY_YEARS;
     const struct cs_memo none = {0};
     const struct cs_memo of_causes = cs_memo_for(is_screening ? memo : none, "causes %d %u",
                                                  (int)effort.downtime, (unsigned)effort.years);
@@ -257,13 +258,40 @@ const struct cs_evaluation *cs_evaluate(struct cs_arena *arena,
         if (!simulate(&order, it)) {
             return NULL;
         }
-        cs_causes_keep(of_causes, goals, it->causes);
         cs_judged_keep(of_judged, goals, it->judged);
+        if (it->causes != NULL) {
+            cs_causes_keep(of_causes, goals, it->causes);
+        }
     }
-    set_downtime(arena, goals, it->causes, it);
-    if (!is_screening) {
+    if (it->causes != NULL) {
+        set_downtime(arena, goals, it->causes, it);
+    }
+    if (effort.downtime == CS_BY_YEARS) {
         cs_limits_enter(arena, goals, it->judged.standings, it->years->sizing);
     }
     it->result = cs_worst_result(it->judged.standings, goals->count);
+    return it;
+}
+
+const struct cs_evaluation *cs_evaluate_fully(struct cs_arena *arena,
+                                              const struct cs_evaluator *evaluator,
+                                              const struct cs_source *source,
+                                              struct cs_changes changes, bool is_users,
+                                              bool wants_downtime, const struct cs_workers *workers)
+{
+    const struct cs_goals *goals = &evaluator->goals;
+    const bool has_years = wants_downtime || cs_goals_have(goals, CS_TEST_YEARS);
+    const struct cs_effort effort = {has_years ? CS_BY_YEARS : CS_NO_DOWNTIME, true, is_users, 0};
+    const struct cs_evaluation *it = cs_evaluate(arena, evaluator, source, changes, effort,
+                                                 workers);
+    for (size_t g = 0; it != NULL && g < goals->count; g++) {
+        const struct cs_goal *goal = &goals->list[g];
+        struct cs_goal_standing *standing = &it->judged.standings[g];
+        if (goal->kind == CS_GOAL_AVAILABILITY && standing->result != CS_TARGET_MISSED) {
+            const char *subject = goals->subjects[goal->subject].id;
+            cs_set_likely(standing, goal,
+                          cs_likely_downtime(cs_sizing_most_down(cs_full_sizing(it), subject)));
+        }
+    }
     return it;
 }

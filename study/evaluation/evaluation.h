@@ -29,8 +29,8 @@ struct cs_plan_of_years cs_plan_for_years(uint64_t years, uint64_t seed, struct 
 /* How closely a design is examined. Zeroed, both come from a screened table. */
 struct cs_effort {
     /* Downtime: rates times costs, which leaves out failures that overlap; a campaign of `years`;
-     * the evaluator's campaign. */
-    enum { CS_BY_TABLE, CS_BY_FEW_YEARS, CS_BY_YEARS } downtime;
+     * the evaluator's campaign; not at all, if no goal is an availability. */
+    enum { CS_BY_TABLE, CS_BY_FEW_YEARS, CS_BY_YEARS, CS_NO_DOWNTIME } downtime;
     bool has_all_runs; /* limits are judged as by `weak-points` */
     bool may_split;    /* the campaign chooses its method as `campaign` does */
     uint64_t years;
@@ -62,6 +62,13 @@ const struct cs_evaluation *cs_evaluate(struct cs_arena *arena,
                                         const struct cs_evaluator *evaluator,
                                         const struct cs_source *source, struct cs_changes changes,
                                         struct cs_effort effort, const struct cs_workers *workers);
+
+/* The final verdicts on the goals of such a design, in full. `is_users` lets the campaign choose
+ * its method. Without `wants_downtime`, only a goal for availability gets a campaign. */
+const struct cs_evaluation *
+cs_evaluate_fully(struct cs_arena *arena, const struct cs_evaluator *evaluator,
+                  const struct cs_source *source, struct cs_changes changes, bool is_users,
+                  bool wants_downtime, const struct cs_workers *workers);
 
 /* A short campaign in this thread, for what hardly varies. */
 const struct cs_sizing *cs_plain_years(struct cs_arena *arena, const struct cs_scenario *scenario,

@@ -19,6 +19,7 @@ static void add_outages(struct cs_arena *arena, const struct cs_service_target *
     for (int type = 0; type < CS_AFTER_TYPES; type++) {
         bool is_planned = type == CS_AFTER_MAINTENANCE;
         goal.allowed = type == CS_AFTER_OTHER ? target->longest_outage : target->after[type];
+        goal.accepted = target->accepted.outage[type];
         goal.given = (enum cs_failure_type)type;
         goal.types = is_planned ? 1U << type : cs_types_limited_by(target, goal.given);
         goal.text = cs_say_span(arena, (double)goal.allowed);
@@ -38,6 +39,7 @@ static void add_target(struct cs_arena *arena, const struct cs_service_target *t
     struct cs_goal goal = {.subject = goals->n_subjects};
     if (target->availability > 0) {
         goal.kind = CS_GOAL_AVAILABILITY;
+        goal.accepted = target->accepted.availability;
         goal.allowed = (MILLION - target->availability) * (CS_YEAR / MILLION);
         goal.text = cs_arena_printf(arena, "%g %%", (double)target->availability / PER_PERCENT);
         add(goals, goal, CS_TEST_YEARS);
@@ -45,6 +47,7 @@ static void add_target(struct cs_arena *arena, const struct cs_service_target *t
     add_outages(arena, target, goal, goals);
     if (target->data_loss > 0) {
         goal.kind = CS_GOAL_DATA_LOSS;
+        goal.accepted = target->accepted.data_loss;
         goal.allowed = target->data_loss;
         const char *span = cs_say_span(arena, (double)goal.allowed);
         const char *after = target->loss_after == 0

@@ -23,6 +23,7 @@ struct cs_goal {
     const char *unstored;       /* "footage", which an outage keeps from being stored; else NULL */
     enum cs_failure_type given; /* for which the limit was given; CS_AFTER_OTHER: for all */
     unsigned types;             /* 1 << t for each type of failure whose outages it limits */
+    const char *accepted;       /* why a miss fails no command; NULL */
 };
 
 /* A goal for one of the services of its subject, such as the recording of one server. */

@@ -1,6 +1,8 @@
 /* The pieces that tests are made of. */
 #include "study/suite/draft.h"
 
+#include <string.h>
+
 #include "models/sql/hosting.h"
 
 /* The hours, minutes and seconds that aren't 0. `gap` stands between numbers and units. */
@@ -27,6 +29,14 @@ const char *cs_draft_time(const struct cs_test_draft *draft, cs_time time)
 const char *cs_draft_span(const struct cs_test_draft *draft, cs_time time)
 {
     return time_text(draft, time, (const char *const[]){"h", "min", "s"}, " ");
+}
+
+void cs_draft_copy(struct cs_test_draft *draft, cJSON *action, const char *object)
+{
+    const cJSON *members = cs_json_read(draft->edit.json, "", object, strlen(object), 1, NULL);
+    for (const cJSON *member = members->child; member != NULL; member = member->next) {
+        cs_edit_copy(&draft->edit, action, member->string, member);
+    }
 }
 
 const char *cs_machine_member(const struct cs_design *design, int machine)
@@ -81,12 +91,13 @@ void cs_draft_operator(struct cs_test_draft *draft)
     }
 }
 
-/* Whether the role is meant to move by itself. One that can't, although it should, is a flaw that
- * the test must show. */
-static bool must_move(const struct cs_test_draft *draft, int role)
+bool cs_must_move(const struct cs_tested *tested, int role)
 {
-    const struct cs_design *design = draft->design;
+    const struct cs_design *design = tested->design;
     const struct cs_group *group = &design->groups[role];
+    if (design->n_nodes < 2) {
+        return false;
+    }
     if (cs_availability_group_in(design, role) != CS_NONE) {
         return cs_automatic_partner(design, role) != CS_NONE;
     }
@@ -94,8 +105,7 @@ static bool must_move(const struct cs_test_draft *draft, int role)
     for (int i = 0; i < group->n_resources; i++) {
         owners &= design->resources[group->resources[i]].possible_owners;
     }
-    return role == draft->tested->role || role == draft->tested->sql_role ||
-           __builtin_popcountll(owners) > 1;
+    return role == tested->role || role == tested->sql_role || __builtin_popcountll(owners) > 1;
 }
 
 static bool expect_pair_takeover(struct cs_test_draft *draft, int computer, const char *after)
@@ -123,7 +133,7 @@ bool cs_draft_takeover(struct cs_test_draft *draft, int machine, const char *aft
         if (draft->tested->owners[g] != machine || !cs_is_tested_role(role)) {
             continue;
         }
-        if (!must_move(draft, g)) {
+        if (!cs_must_move(draft->tested, g)) {
             draft->promise = g == draft->tested->sql_role ? CS_PROMISE_AFTER_WAIT : draft->promise;
             continue;
         }
@@ -136,4 +146,22 @@ bool cs_draft_takeover(struct cs_test_draft *draft, int machine, const char *aft
         any = true;
     }
     return any;
+}
+
+void cs_sort_computers(const struct cs_design *design, int *computers, int count)
+{
+    for (int i = 1; i < count; i++) {
+        const int computer = computers[i];
+        const char *name = design->computers[computer].name;
+        int at = i;
+        for (; at > 0; at--) { /* REC9 stands before REC10 */
+            const char *other = design->computers[computers[at - 1]].name;
+            if (strlen(other) != strlen(name) ? strlen(other) < strlen(name)
+                                              : strcmp(other, name) < 0) {
+                break;
+            }
+            computers[at] = computers[at - 1];
+        }
+        computers[at] = computer;
+    }
 }

@@ -1,5 +1,6 @@
 /* study/suite/draft.h: a test while it is written. tested.c studies the design, list.c chooses the
- * tests, main_tests.c and fault_tests.c draft them, and limits.c adds the time limits. */
+ * tests, main_tests.c, crash_tests.c and fault_tests.c draft them, and limits.c adds the time
+ * limits. */
 #ifndef CS_STUDY_SUITE_DRAFT_H
 #define CS_STUDY_SUITE_DRAFT_H
 
@@ -25,7 +26,8 @@ struct cs_test_draft {
     cs_time last;         /* the time of the last action, or of the cluster's retry */
     cs_time wait;         /* the fixed part of an outage that waits for that; it gets no margin */
     bool is_of_recorders; /* recording is the main service */
-    bool takes_slowest;   /* the scenario gets the random seed with the longest outage */
+    bool is_without_targets; /* it exists to show a limit or a mistake */
+    bool takes_slowest;      /* the scenario gets the random seed with the longest outage */
 };
 
 /* Add an action or an expectation, in a form of cs_edit_add. A "within" of "0s" gets its limit
@@ -34,6 +36,9 @@ struct cs_test_draft {
 #define CS_EXPECT(draft, ...)     CS_DRAFT_ADD(draft, "expect", __VA_ARGS__)
 #define CS_DRAFT_ADD(draft, ...)  cs_edit_add(&(draft)->edit, (draft)->edit.root, __VA_ARGS__)
 #define CS_DRAFT_TEXT(draft, ...) cs_arena_printf((draft)->edit.arena, __VA_ARGS__)
+
+/* Adds the members of a JSON object, which is valid, to an action. */
+void cs_draft_copy(struct cs_test_draft *draft, cJSON *action, const char *object);
 
 /* "30m", for the scenario; and "30 min", for people. */
 const char *cs_draft_time(const struct cs_test_draft *draft, cs_time time);
@@ -50,6 +55,10 @@ cJSON *cs_draft_repair(struct cs_test_draft *draft, enum cs_verb_id verb, int ma
 
 /* After the repair, an operator starts the roles that have failed. */
 void cs_draft_operator(struct cs_test_draft *draft);
+
+/* Whether the role is meant to move by itself. One that can't, although it should, is a flaw that
+ * a test must show. */
+bool cs_must_move(const struct cs_tested *tested, int role);
 
 /* Expects that what the machine runs is taken over after the action, as far as the architecture
  * provides for that, and sets the promise. Returns whether anything is. */
@@ -84,9 +93,22 @@ static inline bool cs_is_tested_recorder(const struct cs_component *it, bool is_
            it->recorder.n_standbys > 0 && (it->recorder.hot_standby != CS_NONE) == is_hot;
 }
 
+/* Whether the test of a restore destroys the database: it has backups, and the design doesn't rule
+ * out its corruption. */
+bool cs_is_restored_in_test(const struct cs_design *design, int database);
+
+/* Whether few enough crashes reach the limit of a design that has one. */
+bool cs_can_reach_failover_limit(const struct cs_tested *tested);
+
+/* Sorts the places of computers by their names, so that their order in the design chooses none. */
+void cs_sort_computers(const struct cs_design *design, int *computers, int count);
+
 void cs_draft_restart(struct cs_test_draft *draft);
 void cs_draft_disk(struct cs_test_draft *draft);
 void cs_draft_crashes(struct cs_test_draft *draft);
+void cs_draft_failover_limit(struct cs_test_draft *draft);
+void cs_draft_second_crash(struct cs_test_draft *draft, int resource);
+void cs_draft_restore(struct cs_test_draft *draft);
 void cs_draft_configurator(struct cs_test_draft *draft);
 void cs_draft_unpaused(struct cs_test_draft *draft);
 

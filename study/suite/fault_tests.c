@@ -264,6 +264,7 @@ static void lose_recorders(struct cs_test_draft *draft, bool is_hot)
         all[count] = design->components[c].computer;
         count += cs_is_tested_recorder(&design->components[c], is_hot);
     }
+    cs_sort_computers(design, all, count);
     const int tested = count < CS_TEST_RECORDERS ? count : CS_TEST_RECORDERS;
     for (int i = 0; i < tested; i++) {
         chosen[i] = all[tested == 1 ? 0 : i * (count - 1) / (tested - 1)];
@@ -328,10 +329,7 @@ static cs_time add_steps(struct cs_test_draft *draft, const char *id,
         cJSON *action = CS_DO(draft, "{'id':$,'at':$}",
                               number == 0 ? id : CS_DRAFT_TEXT(draft, "%s%zu", id, number + 1),
                               cs_draft_time(draft, at + written.delay));
-        const cJSON *members = cs_json_read(draft->edit.json, "", json.bytes, json.length, 1, NULL);
-        for (const cJSON *member = members->child; member != NULL; member = member->next) {
-            cs_edit_copy(&draft->edit, action, member->string, member);
-        }
+        cs_draft_copy(draft, action, json.bytes);
         if (is_repair || operation->n_steps > 1) { /* the cluster may have done it */
             cs_edit_set(&draft->edit, action, "'mayHaveNoEffect':true");
         }
@@ -374,36 +372,77 @@ static void survive(struct cs_test_draft *draft, const struct cs_failure *failur
                                                  cs_draft_span(draft, CS_TEST_REPAIR));
 }
 
+/* ---- Planned work ---- */
+
+static void move(struct cs_test_draft *draft, const struct cs_failure *failure)
+{
+    const struct cs_design *design = draft->design;
+    const struct cs_tested *tested = draft->tested;
+    draft->last = add_steps(draft, "fault", &failure->fault, CS_FIRST_FAULT, false);
+    draft->promise = CS_PROMISE_RECOVERY;
+    draft->title = "Planned move";
+    if (failure->fault.steps->verb == CS_V_SWITCH_PAIR) {
+        CS_EXPECT(draft, "{'pairNode':$,'is':'PRIM','atEnd':true}",
+                  design->computers[design->pair.computers[CS_SECONDARY]].name);
+        draft->description = "An administrator swaps the nodes. The other one must take over.";
+        return;
+    }
+    const char *role = design->groups[tested->role].name;
+    CS_EXPECT(draft, "{'group':$,'is':'Online','on':$,'within':'0s','after':'fault'}", role,
+              design->n_nodes == 2 ? design->nodes[1 - tested->server].name : NULL);
+    draft->description = CS_DRAFT_TEXT(
+        draft, "An administrator moves role %s to another node. It must come online there.", role);
+}
+
+static void drain(struct cs_test_draft *draft)
+{
+    const int node = draft->tested->server;
+    cs_edit_set(&draft->edit, cs_draft_fault(draft, CS_V_SUSPEND_CLUSTER_NODE, node),
+                "'drain':true");
+    (void)cs_draft_repair(draft, CS_V_RESUME_CLUSTER_NODE, node);
+    (void)cs_draft_takeover(draft, node, "fault");
+    draft->title = "Drain of a node";
+    draft->description = CS_DRAFT_TEXT(
+        draft, "An administrator pauses %s for %s, and drains it. Another node must take over.",
+        draft->design->nodes[node].name, cs_draft_span(draft, CS_TEST_REPAIR));
+}
+
+/* ---- All kinds ---- */
+
+/* Returns false for a kind whose test depends on `subject` or `failure`. */
+static bool draft_by_kind(struct cs_test_draft *draft, enum cs_test_kind kind)
+{
+    static void (*const drafters[CS_TEST_CATALOGUE + 1])(struct cs_test_draft *) = {
+        [CS_TEST_RESTART] = cs_draft_restart,   [CS_TEST_DISK] = cs_draft_disk,
+        [CS_TEST_CRASHES] = cs_draft_crashes,   [CS_TEST_CONFIGURATOR] = cs_draft_configurator,
+        [CS_TEST_UNPAUSED] = cs_draft_unpaused, [CS_TEST_LIMIT] = cs_draft_failover_limit,
+        [CS_TEST_RESTORE] = cs_draft_restore,   [CS_TEST_DRAIN] = drain,
+        [CS_TEST_SPARES] = lose_spares,         [CS_TEST_WITNESS] = lose_witness,
+        [CS_TEST_STORAGE] = lose_storage};
+    if (drafters[kind] != NULL) {
+        drafters[kind](draft);
+    }
+    return drafters[kind] != NULL;
+}
+
 void cs_draft_test(struct cs_test_draft *draft, const struct cs_design_test *test)
 {
     draft->wait = CS_TEST_REPAIR;
-    switch (test->kind) {
-    case CS_TEST_RESTART:
-        cs_draft_restart(draft);
+    if (draft_by_kind(draft, test->kind)) {
+        return;
+    }
+    switch ((int)test->kind) {
+    case CS_TEST_MOVE:
+        move(draft, test->failure);
         break;
-    case CS_TEST_DISK:
-        cs_draft_disk(draft);
-        break;
-    case CS_TEST_CRASHES:
-        cs_draft_crashes(draft);
-        break;
-    case CS_TEST_CONFIGURATOR:
-        cs_draft_configurator(draft);
-        break;
-    case CS_TEST_UNPAUSED:
-        cs_draft_unpaused(draft);
+    case CS_TEST_SECOND_CRASH:
+        cs_draft_second_crash(draft, test->subject);
         break;
     case CS_TEST_POWER_LOSS:
         lose_power(draft, test->subject);
         break;
-    case CS_TEST_SPARES:
-        lose_spares(draft);
-        break;
     case CS_TEST_NETWORK:
         lose_network(draft, test->subject);
-        break;
-    case CS_TEST_WITNESS:
-        lose_witness(draft);
         break;
     case CS_TEST_SERVICE_CRASH:
         crash_service(draft, test->subject);
@@ -420,10 +459,7 @@ void cs_draft_test(struct cs_test_draft *draft, const struct cs_design_test *tes
     case CS_TEST_SURVIVED:
         survive(draft, test->failure);
         break;
-    case CS_TEST_STORAGE:
-        lose_storage(draft);
-        break;
-    case CS_TEST_CATALOGUE:
+    default:
         suffer(draft, test->failure);
         break;
     }

@@ -137,6 +137,8 @@ static const char *text_of(struct cs_test_draft *draft, const struct cs_test_fil
     }
     if (file->targets != NULL && !is_trial) {
         cs_json_begin(&text, "targets", file->targets);
+    } else if (is_trial || draft->is_without_targets) {
+        cs_json_text(&text, "targets", "none");
     }
     cs_edit_order(draft->edit.root, "tags until seed actions expect");
     for (const cJSON *member = draft->edit.root->child; member != NULL; member = member->next) {

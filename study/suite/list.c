@@ -50,7 +50,8 @@ static bool limits_server_loss(const struct cs_service_target *target)
     return target != NULL && cs_outage_limit(target, CS_AFTER_NODE) > 0;
 }
 
-/* The first recording server without a standby whose outage a target limits; CS_NONE. */
+/* The first by name of the recording servers that have a limit for outages but no standby; CS_NONE.
+ */
 static int lone_recorder(struct cs_arena *arena, const struct cs_design *design)
 {
     const struct cs_service_target *video = NULL; /* it holds for every camera */
@@ -58,6 +59,7 @@ static int lone_recorder(struct cs_arena *arena, const struct cs_design *design)
         const struct cs_service_target *it = &design->targets[i];
         video = cs_client_of(it->subject) == CS_CLIENT_VIDEO && limits_server_loss(it) ? it : video;
     }
+    int first = CS_NONE;
     for (int c = 0; c < design->n_components; c++) {
         const struct cs_component *it = &design->components[c];
         if (it->type != CS_C_RECORDING_SERVER || it->computer == CS_NONE ||
@@ -68,10 +70,13 @@ static int lone_recorder(struct cs_arena *arena, const struct cs_design *design)
             design, cs_arena_printf(arena, "client/%s, %s",
                                     cs_client_types[CS_CLIENT_RECORDING].name, it->name));
         if (limits_server_loss(target) || limits_server_loss(video)) {
-            return c;
+            int both[] = {it->computer,
+                          first == CS_NONE ? it->computer : design->components[first].computer};
+            cs_sort_computers(design, both, 2);
+            first = both[0] == it->computer ? c : first;
         }
     }
-    return CS_NONE;
+    return first;
 }
 
 const char *const cs_test_words[CS_TEST_WORDS] = {
@@ -181,6 +186,39 @@ static void add_main_tests(struct listing *listing, const struct cs_tested *test
     }
 }
 
+/* Windows Server 2008 R2 has no drain. It can't move a group that only SQL Server may fail over. */
+static bool can_drain(const struct cs_tested *tested)
+{
+    const struct cs_design *design = tested->design;
+    bool can = tested->role != CS_NONE && design->windows != CS_WIN_2008_R2;
+    for (int g = 0; can && g < design->n_groups; g++) {
+        can = tested->owners[g] != tested->server || !cs_is_tested_role(&design->groups[g]) ||
+              cs_must_move(tested, g);
+    }
+    return can;
+}
+
+static void add_further_tests(struct listing *listing, const struct cs_tested *tested)
+{
+    if (has_failover_limit(tested) && cs_can_reach_failover_limit(tested)) {
+        add(listing, CS_TEST_LIMIT, CS_NONE, "failover-limit", "");
+    }
+    bool has_backups = false;
+    for (int d = 0; d < tested->design->sql.n_databases && !has_backups; d++) {
+        has_backups = cs_is_restored_in_test(tested->design, d);
+    }
+    if (has_backups) {
+        add(listing, CS_TEST_RESTORE, CS_NONE, "database-restore", "");
+    }
+    if (tested->move != NULL) {
+        add(listing, CS_TEST_MOVE, CS_NONE, "planned-move", "");
+        listing->tests.list[listing->tests.count - 1].failure = tested->move;
+    }
+    if (can_drain(tested)) {
+        add(listing, CS_TEST_DRAIN, CS_NONE, "node-drain", "");
+    }
+}
+
 static void add_power_losses(struct listing *listing, const struct cs_design *design)
 {
     for (int n = 0; n < design->n_nodes && !design->lacks_cluster; n++) {
@@ -204,6 +242,9 @@ static void add_crashes(struct listing *listing, const struct cs_design *design)
             cs_is_tested_role(&design->groups[it->group]) &&
             it->props[CS_P_PERSISTENT_STATE].value != 0) {
             add(listing, CS_TEST_SERVICE_CRASH, r, "crash", it->name);
+            if (cs_availability_group_as(design, r) == CS_NONE) {
+                add(listing, CS_TEST_SECOND_CRASH, r, "second-crash", it->name);
+            }
         }
     }
     /* A pair watches only these two (pair M7). */
@@ -236,13 +277,14 @@ static void add_survived(struct listing *listing, const struct cs_tested *tested
 
 struct cs_design_tests cs_design_tests(struct cs_arena *arena, const struct cs_tested *tested)
 {
-    enum { FIXED = 17 }; /* more than the tests that don't depend on a list of the design */
+    enum { FIXED = 21 }; /* more than the tests that don't depend on a list of the design */
     const struct cs_design *design = tested->design;
-    const int room = FIXED + design->n_nodes + design->n_networks + design->n_resources +
+    const int room = FIXED + design->n_nodes + design->n_networks + 2 * design->n_resources +
                      tested->n_survived + tested->n_fatal;
     struct listing listing = {arena, {CS_NEW_ARRAY(arena, struct cs_design_test, (size_t)room), 0}};
     if (tested->server != CS_NONE) {
         add_main_tests(&listing, tested);
+        add_further_tests(&listing, tested);
         add_power_losses(&listing, design);
     }
     if (tested->n_spares > 0 && tested->server != CS_NONE) {

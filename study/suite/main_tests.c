@@ -1,6 +1,9 @@
-/* The four main tests: node restart, disk loss, repeated crashes, and a change with the Server
- * Configurator. */
+/* The tests of a node restart, of lost disks and data, and of the Server Configurator. */
+#include "models/actions/hazards.h"
+#include "models/actions/restores.h"
+#include "models/sql/data_places.h"
 #include "models/sql/hosting.h"
+#include "study/configurator.h"
 #include "study/suite/draft.h"
 
 void cs_draft_restart(struct cs_test_draft *draft)
@@ -62,12 +65,41 @@ static void lose_volume(struct cs_test_draft *draft, int computer)
         name, cs_draft_span(draft, CS_TEST_REPAIR));
 }
 
+static void lose_array(struct cs_test_draft *draft)
+{
+    const char *name = draft->design->infrastructure.mirror.arrays[0].name;
+    const bool survives = draft->tested->survives_array;
+    cs_edit_set(&draft->edit, cs_draft_fault(draft, CS_V_FAIL_ARRAY, CS_NONE), "'array':$", name);
+    cs_edit_set(&draft->edit, cs_draft_repair(draft, CS_V_REPAIR_ARRAY, CS_NONE), "'array':$",
+                name);
+    cs_draft_operator(draft);
+    draft->promise = survives ? CS_PROMISE_RECOVERY : CS_PROMISE_AFTER_WAIT;
+    draft->description = CS_DRAFT_TEXT(
+        draft, "Array %s fails for %s, with one copy of each disk. %s", name,
+        cs_draft_span(draft, CS_TEST_REPAIR),
+        survives ? "The other array must take over." : "Then all services must return.");
+}
+
+/* Whether the databases, or the disk of the main role, are on mirrored storage. */
+static bool is_mirrored(const struct cs_test_draft *draft)
+{
+    const struct cs_design *design = draft->design;
+    const int computer = cs_database_computer(design);
+    return design->infrastructure.mirror.present &&
+           (cs_main_disk(draft->tested) != CS_NONE ||
+            (computer != CS_NONE &&
+             cs_machine_place(design, design->n_nodes + computer).type == CS_PLACE_STORAGE) ||
+            (design->sql.n_groups > 0 && cs_machine_place(design, 0).type == CS_PLACE_STORAGE));
+}
+
 void cs_draft_disk(struct cs_test_draft *draft)
 {
     const struct cs_design *design = draft->design;
     int disk = cs_main_disk(draft->tested);
     draft->title = "Disk loss";
-    if (disk == CS_NONE && design->sql.n_groups > 0) {
+    if (is_mirrored(draft)) {
+        lose_array(draft);
+    } else if (disk == CS_NONE && design->sql.n_groups > 0) {
         lose_replica_disk(draft);
     } else if (disk == CS_NONE && cs_database_computer(design) != CS_NONE) {
         lose_volume(draft, cs_database_computer(design));
@@ -93,191 +125,52 @@ void cs_draft_disk(struct cs_test_draft *draft)
     }
 }
 
-/* ---- Repeated crashes ---- */
+/* ---- A restore ---- */
 
-enum { MOST_CRASHES = 20 };
-
-/* One failover must be possible, whatever the design says. */
-static int allowed_failovers(const struct cs_test_draft *draft)
+bool cs_is_restored_in_test(const struct cs_design *design, int database)
 {
-    const int64_t given =
-        draft->design->groups[draft->tested->role].props[CS_P_FAILOVER_THRESHOLD].value;
-    return given == CS_UNLIMITED  ? draft->design->n_nodes - 1
-           : given < 1            ? 1
-           : given > MOST_CRASHES ? MOST_CRASHES
-                                  : (int)given;
+    const struct cs_database *it = &design->sql.databases[database];
+    bool is = !it->is_system && !it->is_tempdb && it->props[CS_P_BACKUP_INTERVAL].value > 0;
+    for (int h = 0; is && h < design->n_hazards; h++) {
+        const struct cs_hazard *hazard = &design->hazards[h];
+        is = hazard->kind != CS_HZ_DATABASE_DAMAGE || hazard->steps->database != database ||
+             !hazard->is_ruled_out;
+    }
+    return is;
 }
 
-/* Expects the failovers, and that the next one is refused if the crashes go on to the limit. */
-static void expect_failovers(struct cs_test_draft *draft, int failovers, const char *refused)
+void cs_draft_restore(struct cs_test_draft *draft)
 {
     const struct cs_design *design = draft->design;
-    const struct cs_group *role = &design->groups[draft->tested->role];
-    const struct cs_resource *program = &design->resources[draft->tested->program];
-    const char *times = failovers == 1   ? "once"
-                        : failovers == 2 ? "twice"
-                                         : CS_DRAFT_TEXT(draft, "%d times", failovers);
-    CS_EXPECT(draft, "{'group':$,'failovers':{'exactly':#}}", role->name, failovers);
-    if (refused == NULL) {
-        draft->promise = CS_PROMISE_RECOVERY;
-        draft->description = CS_DRAFT_TEXT(
-            draft,
-            "%s The role must fail over %s. Its failover limit is too high to be reached here.",
-            draft->description, times);
-        return;
+    const char *name = NULL;
+    int count = 0;
+    draft->wait = 5 * CS_MINUTE; /* the review knows how long a decision to restore can take */
+    for (int d = 0; d < design->sql.n_databases; d++) {
+        if (!cs_is_restored_in_test(design, d)) {
+            continue;
+        }
+        const struct cs_database *it = &design->sql.databases[d];
+        const char *id = ++count == 1 ? "fault" : CS_DRAFT_TEXT(draft, "fault%d", count);
+        name = it->name;
+        CS_DO(draft, "{'id':$,'at':$,'do':'DamageDatabase','database':$}", id,
+              cs_draft_time(draft, CS_FIRST_FAULT), name);
+        CS_DO(draft, "{'after':$,'delay':$,'do':'Restore-SqlDatabase','database':$}", id,
+              cs_draft_time(draft, draft->wait), name);
+        CS_EXPECT(draft, "{'database':$,'dataLoss':{'atMost':$}}", name,
+                  cs_draft_time(draft, it->props[CS_P_BACKUP_INTERVAL].value));
     }
-    const int64_t retry_ms = program->props[CS_P_RETRY_PERIOD].value;
-    const bool retries = retry_ms != CS_UNLIMITED && retry_ms * CS_MS <= CS_DAY;
-    draft->wait = retries ? retry_ms * CS_MS : CS_TEST_REPAIR;
-    draft->last += draft->wait;
-    CS_EXPECT(draft, "{'group':$,'is':'Failed','within':'0s','after':$}", role->name, refused);
-    if (!retries) {
-        CS_DO(draft, "{'id':'repair','at':$,'do':'Start-ClusterGroup','group':$}",
-              cs_draft_time(draft, draft->last), role->name);
-    }
+    draft->last = CS_FIRST_FAULT + draft->wait + cs_longest_restore(design);
+    draft->title = "Restore from a backup";
     draft->description = CS_DRAFT_TEXT(
         draft,
-        retries ? "%s The role must fail over %s. The next failover is refused, and the cluster "
-                  "tries again after %s."
-                : "%s The role must fail over %s. The next failover is refused, and an operator "
-                  "starts the role after %s.",
-        draft->description, times, cs_draft_span(draft, draft->wait));
-}
-
-/* How many failovers to provoke if each takes so long: one more than is allowed, if they fit into
- * the failover period; else two that are allowed. */
-static int provoked_failovers(const struct cs_test_draft *draft, int crashes_each, cs_time interval)
-{
-    const int allowed = allowed_failovers(draft);
-    const cs_time period =
-        draft->design->groups[draft->tested->role].props[CS_P_FAILOVER_PERIOD].value * CS_HOUR;
-    const bool fits = (allowed + 1) * crashes_each <= MOST_CRASHES &&
-                      allowed * crashes_each * interval < period;
-    return fits ? allowed + 1 : allowed < 2 ? 1 : 2;
-}
-
-static void crash_resource(struct cs_test_draft *draft)
-{
-    const struct cs_resource *program = &draft->design->resources[draft->tested->program];
-    const int64_t threshold = program->props[CS_P_RESTART_THRESHOLD].value;
-    const int each = 1 +
-                     (threshold == CS_UNLIMITED || threshold > MOST_CRASHES ? 1 : (int)threshold);
-    /* The crashes on one node fall into one restart period, and those on the next don't. */
-    const cs_time share = program->props[CS_P_RESTART_PERIOD].value * CS_MS / each / CS_MINUTE *
-                              CS_MINUTE +
-                          CS_MINUTE;
-    const cs_time interval = share < 3 * CS_MINUTE    ? 3 * CS_MINUTE
-                             : share > 16 * CS_MINUTE ? 16 * CS_MINUTE
-                                                      : share;
-    const int provoked = provoked_failovers(draft, each, interval),
-              allowed = allowed_failovers(draft);
-    const int crashes = provoked * each;
-    cs_edit_set(&draft->edit, cs_draft_fault(draft, CS_V_KILL_SERVICE, CS_NONE),
-                "'resource':$,'times':#,'every':$", program->name, crashes,
-                cs_draft_time(draft, interval));
-    draft->last += (crashes - 1) * interval;
-    draft->description = CS_DRAFT_TEXT(draft, "%s crashes %d times, %s apart.", program->name,
-                                       crashes, cs_draft_span(draft, interval));
-    expect_failovers(draft, provoked > allowed ? allowed : provoked,
-                     provoked > allowed ? CS_DRAFT_TEXT(draft, "fault-%d", crashes) : NULL);
-}
-
-/* An instance of an availability group isn't restarted by the cluster, so each crash is a failover.
- */
-static void crash_replicas(struct cs_test_draft *draft)
-{
-    const struct cs_design *design = draft->design;
-    const int nodes[] = {draft->tested->server, cs_automatic_partner(design, draft->tested->role)};
-    const cs_time interval = 20 * CS_MINUTE;
-    const int provoked = provoked_failovers(draft, 1, interval), allowed = allowed_failovers(draft);
-    const char *id = "fault";
-    for (int i = 0; i < provoked; i++) {
-        id = i == 0 ? id : CS_DRAFT_TEXT(draft, "fault-%d", i + 1);
-        draft->last = CS_FIRST_FAULT + i * interval;
-        CS_DO(draft, "{'id':$,'at':$,'do':'KillInstance','node':$}", id,
-              cs_draft_time(draft, draft->last), design->nodes[nodes[i % 2]].name);
-        CS_DO(draft, "{'after':$,'delay':'5m','do':'RepairInstance','node':$}", id,
-              design->nodes[nodes[i % 2]].name);
-    }
-    draft->description = CS_DRAFT_TEXT(draft,
-                                       "SQL Server crashes %d times on the primary replica, %s "
-                                       "apart, and is started again each time.",
-                                       provoked, cs_draft_span(draft, interval));
-    expect_failovers(draft, provoked > allowed ? allowed : provoked,
-                     provoked > allowed ? id : NULL);
-}
-
-static void crash_pair(struct cs_test_draft *draft)
-{
-    const struct cs_design *design = draft->design;
-    const int64_t restarts = design->pair.props[CS_P_MAX_LOOP].value;
-    const int crashes = restarts < MOST_CRASHES ? (int)restarts + 1 : 3;
-    const char *name = design->components[cs_first_component(design, CS_C_MANAGEMENT_SERVER)].name;
-    cs_edit_set(&draft->edit, cs_draft_fault(draft, CS_V_KILL_COMPONENT, CS_NONE),
-                "'component':$,'times':#,'every':'10m'", name, crashes);
-    draft->last += (crashes - 1) * (10 * CS_MINUTE);
-    draft->promise = CS_PROMISE_RECOVERY;
-    draft->description = CS_DRAFT_TEXT(
-        draft,
-        "The Management Server crashes %d times, 10 min apart. It must be restarted each time.",
-        crashes);
-    if (crashes > restarts) {
-        (void)cs_draft_takeover(draft, draft->tested->server,
-                                crashes == 1 ? "fault" : CS_DRAFT_TEXT(draft, "fault-%d", crashes));
-        draft->description = CS_DRAFT_TEXT(draft,
-                                           "The Management Server crashes %d times, 10 min apart. "
-                                           "After the last crash, the other node must take over.",
-                                           crashes);
-    }
-}
-
-void cs_draft_crashes(struct cs_test_draft *draft)
-{
-    draft->title = "Repeated crashes";
-    if (draft->tested->program == CS_NONE || draft->design->n_nodes < 2) {
-        crash_pair(draft);
-        return;
-    }
-    draft->cites = "facts O43, O47, O48";
-    if (cs_availability_group_as(draft->design, draft->tested->program) != CS_NONE) {
-        crash_replicas(draft);
-    } else {
-        crash_resource(draft);
-    }
+        "%s destroyed. After %s, an operator restores the last backup. Only the changes since then "
+        "may be lost.",
+        count == 1 ? CS_DRAFT_TEXT(draft, "Database %s is", name)
+                   : CS_DRAFT_TEXT(draft, "%d databases are", count),
+        cs_draft_span(draft, draft->wait));
 }
 
 /* ---- The Server Configurator ---- */
-
-/* The resource of the component if it is in the Management Server's role; else CS_NONE. */
-static int resource_in_role(const struct cs_test_draft *draft, int component)
-{
-    const int resource = draft->design->components[component].resource;
-    return resource != CS_NONE && draft->design->resources[resource].group == draft->tested->role
-               ? resource
-               : CS_NONE;
-}
-
-/* Adds an action for each service of XProtect in the role, when the step before has finished.
- * Returns the id of the last one. */
-static const char *do_for_services(struct cs_test_draft *draft, const char *stem,
-                                   enum cs_verb_id verb, const char *step)
-{
-    const char *id = NULL;
-    for (int c = 0, count = 0; c < draft->design->n_components; c++) {
-        const int resource = resource_in_role(draft, c);
-        if (resource == CS_NONE) {
-            continue;
-        }
-        id = CS_DRAFT_TEXT(draft, "%s%d", stem, ++count);
-        cJSON *action = step == NULL ? CS_DO(draft, "{'id':$,'at':$}", id,
-                                             cs_draft_time(draft, CS_FIRST_FAULT))
-                                     : CS_DO(draft, "{'id':$,'when':{'finished':$}}", id, step);
-        /* One service takes those with it that depend on it. */
-        cs_edit_set(&draft->edit, action, "'do':$,'resource':$,'mayHaveNoEffect':true",
-                    cs_verbs[verb].name, draft->design->resources[resource].name);
-    }
-    return id;
-}
 
 void cs_draft_configurator(struct cs_test_draft *draft)
 {
@@ -295,10 +188,11 @@ void cs_draft_configurator(struct cs_test_draft *draft)
             name);
         return;
     }
-    const char *stopped = do_for_services(draft, "offline", CS_V_STOP_CLUSTER_RESOURCE, NULL);
-    CS_DO(draft, "{'id':'configure','when':{'finished':$},'do':'Configure-Server','node':$}",
-          stopped, name);
-    (void)do_for_services(draft, "online", CS_V_START_CLUSTER_RESOURCE, "configure");
+    const struct cs_configurator_steps steps = cs_configurator_steps(draft->edit.arena, design,
+                                                                     server, NULL);
+    for (size_t i = 0; i < steps.count; i++) {
+        cs_draft_copy(draft, CS_DO(draft, "{}"), steps.list[i]);
+    }
     CS_EXPECT(draft, "{'event':1069,'exactly':0}");
     CS_EXPECT(draft, "{'group':$,'failovers':{'exactly':0}}",
               design->groups[draft->tested->role].name);
@@ -306,8 +200,9 @@ void cs_draft_configurator(struct cs_test_draft *draft)
     draft->description = CS_DRAFT_TEXT(
         draft,
         "An administrator takes the XProtect services offline, runs the Server Configurator on %s, "
-        "and brings them online again. The change must succeed, and the cluster must see no "
-        "failure.",
+        "and brings them online again, with 1 min between the steps. The change must succeed, and "
+        "the cluster "
+        "must see no failure.",
         name);
 }
 
@@ -319,6 +214,7 @@ void cs_draft_unpaused(struct cs_test_draft *draft)
     CS_EXPECT(draft, "{'event':1069,'about':{'resource':$},'atLeast':1}",
               draft->design->resources[tested->program].name);
     draft->promise = CS_PROMISE_RECOVERY;
+    draft->is_without_targets = true;
     draft->title = "Configuration change without pausing the cluster";
     draft->cites = "guide, pages 7, 18 and 21; X185";
     draft->description = CS_DRAFT_TEXT(

@@ -79,7 +79,10 @@ static void find_spares(struct cs_arena *arena, struct cs_tested *tested,
             is_excluded[it->computer] = true;
         }
     }
-    for (size_t i = 0; i < catalogue->count && tested->n_spares < CS_TEST_SERVERS; i++) {
+    const struct cs_operation **faults = CS_NEW_ARRAY(arena, const struct cs_operation *,
+                                                      (size_t)design->n_computers + 1);
+    int *computers = CS_NEW_ARRAY(arena, int, (size_t)design->n_computers + 1), count = 0;
+    for (size_t i = 0; i < catalogue->count; i++) {
         const struct cs_operation *fault = &catalogue->list[i].fault;
         const int computer = fault->n_steps == 1 && fault->steps[0].verb == CS_V_POWER_LOSS
                                  ? fault->steps[0].computer
@@ -88,8 +91,13 @@ static void find_spares(struct cs_arena *arena, struct cs_tested *tested,
             continue;
         }
         is_excluded[computer] = true;
-        if (interrupts_nothing(simulator, fault)) {
-            tested->spares[tested->n_spares++] = computer;
+        faults[computer] = fault;
+        computers[count++] = computer;
+    }
+    cs_sort_computers(design, computers, count);
+    for (int i = 0; i < count && tested->n_spares < CS_TEST_SERVERS; i++) {
+        if (interrupts_nothing(simulator, faults[computers[i]])) {
+            tested->spares[tested->n_spares++] = computers[i];
         }
     }
 }
@@ -201,13 +209,32 @@ static void find_survived(struct cs_arena *arena, struct cs_tested *tested,
         if (it->type == NULL || !is_provided_for(tested, it->fault.steps)) {
             continue;
         }
-        if (returns_by_itself(arena, tested, simulator, &it->fault)) {
+        const bool returns = returns_by_itself(arena, tested, simulator, &it->fault);
+        if (it->fault.steps->verb == CS_V_FAIL_ARRAY) {
+            tested->survives_array = returns;
+        } else if (returns) {
             tested->survived[tested->n_survived++] = it;
             tested->n_places += it->fault.steps->verb == CS_V_FAIL_DOMAIN;
         } else if (takes_some_nodes(tested->design, it->fault.steps)) {
             tested->fatal[tested->n_fatal++] = it;
         }
     }
+}
+
+static const struct cs_failure *find_move(const struct cs_tested *tested,
+                                          const struct cs_catalogue *catalogue)
+{
+    for (const struct cs_failure *it = catalogue->list; it < catalogue->list + catalogue->count;
+         it++) {
+        const struct cs_action_spec *step = it->fault.steps;
+        const bool moves = step->verb == CS_V_MOVE_CLUSTER_GROUP ||
+                           step->verb == CS_V_SWITCH_AVAILABILITY_GROUP;
+        if (it->type != NULL &&
+            (moves ? step->group == tested->role : step->verb == CS_V_SWITCH_PAIR)) {
+            return it;
+        }
+    }
+    return NULL;
 }
 
 const struct cs_tested *cs_tested_of(struct cs_arena *arena, const struct cs_design *design)
@@ -243,6 +270,7 @@ const struct cs_tested *cs_tested_of(struct cs_arena *arena, const struct cs_des
         tested->service = design->groups[tested->role].name;
     }
     find_survived(arena, tested, catalogue, simulator);
+    tested->move = find_move(tested, catalogue);
     cs_simulator_free(simulator);
     return tested;
 }

@@ -16,11 +16,16 @@ enum cs_test_kind {
     CS_TEST_CRASHES,
     CS_TEST_CONFIGURATOR,
     CS_TEST_UNPAUSED,
+    CS_TEST_LIMIT,   /* of failovers, or of a pair's restarts */
+    CS_TEST_RESTORE, /* of all databases that have backups */
+    CS_TEST_MOVE,    /* planned, by the `failure` */
+    CS_TEST_DRAIN,
     CS_TEST_POWER_LOSS, /* of the machine `subject`: a node, or n_nodes + a computer */
     CS_TEST_SPARES,
     CS_TEST_NETWORK, /* of the network `subject` */
     CS_TEST_WITNESS,
     CS_TEST_SERVICE_CRASH, /* of the resource `subject` */
+    CS_TEST_SECOND_CRASH,  /* likewise */
     CS_TEST_PAIR_CRASH,    /* of the component `subject` on a pair; CS_NONE: of SQL Server */
     CS_TEST_RECORDER, /* of the servers with a hot standby if `subject` is 1, else of the others */
     CS_TEST_LONE_RECORDER, /* of the component `subject`, which has a target and no standby */
@@ -33,7 +38,7 @@ struct cs_design_test {
     enum cs_test_kind kind;
     int subject;
     const char *name;                 /* of its file, without ".json"; unique in any letter case */
-    const struct cs_failure *failure; /* of CS_TEST_SURVIVED and CS_TEST_CATALOGUE */
+    const struct cs_failure *failure; /* of CS_TEST_MOVE, CS_TEST_SURVIVED and CS_TEST_CATALOGUE */
 };
 
 /* The most servers, and recording servers, that fail in one test, one after the other. The first
@@ -58,6 +63,9 @@ struct cs_tested {
     /* Failures of a room or site that the nodes elsewhere are meant to survive, but don't. */
     const struct cs_failure **fatal;
     int n_fatal;
+    const struct cs_failure
+        *move;           /* the planned move of that role, or a pair's swap; may be NULL */
+    bool survives_array; /* the other array of a mirror takes over by itself */
 };
 
 /* The result is the arena's, and refers to the design. */

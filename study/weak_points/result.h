@@ -270,6 +270,7 @@ struct cs_weak_loss {
     const char *after;        /* "server failure", if the limit is only for such; else NULL */
     const char *unstored; /* "footage", which an outage keeps from being stored; NULL: a database */
     bool is_missed;
+    const char *accepted;  /* why a miss fails no command; NULL */
     bool lasts;            /* it is lost until somebody acts; `most` is then CS_TIME_MAX */
     bool loses_recordings; /* all that a server has stored, which has no second copy */
     bool has_gap;          /* beside that, the members above describe a gap in the recording */
@@ -293,6 +294,7 @@ struct cs_data_at_risk {
 
 struct cs_weak_points {
     struct cs_data_at_risk data_at_risk;
+    const char *accepted; /* the reason for one of the misses, if the design accepts all; NULL */
     const char *title, *file; /* of the design */
     uint64_t seed;
     const struct cs_story *calm; /* of a run without failures, for the design's diagram */

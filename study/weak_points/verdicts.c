@@ -107,6 +107,29 @@ static enum cs_target_result overall_verdict(const struct cs_weak_points *points
                                                       : CS_TARGET_NONE;
 }
 
+static const char *accepted_misses(const struct cs_weak_search *search,
+                                   const struct cs_weak_points *points)
+{
+    const char *reason = NULL;
+    bool is_all = true;
+    for (size_t i = 0; i < search->asked.count; i++) {
+        const struct cs_service_target *target = search->asked.list[i].target;
+        for (enum cs_failure_type type = 0; type < CS_AFTER_MAINTENANCE; type++) {
+            if (search->subjects[i].verdicts[type].result == CS_TARGET_MISSED) {
+                reason = cs_accepted_miss(target, type);
+                is_all = is_all && reason != NULL;
+            }
+        }
+    }
+    for (size_t i = 0; i < points->n_losses; i++) {
+        if (points->losses[i].is_missed) {
+            reason = points->losses[i].accepted;
+            is_all = is_all && reason != NULL;
+        }
+    }
+    return is_all ? reason : NULL;
+}
+
 void cs_verdicts_find(const struct cs_weak_search *search, struct cs_weak_points *points)
 {
     struct cs_arena *arena = search->arena;
@@ -137,7 +160,8 @@ void cs_verdicts_find(const struct cs_weak_search *search, struct cs_weak_points
         if (judged.standings[g].result == CS_TARGET_UNDECIDED) {
             points->undecided[points->n_undecided++] = goals.subjects[goals.list[g].subject].name;
         } else if (open == NULL && goals.list[g].kind == CS_GOAL_DATA_LOSS) {
-            losses[points->n_losses++] = loss_of(search, &goals, g, &judged.standings[g]);
+            losses[points->n_losses] = loss_of(search, &goals, g, &judged.standings[g]);
+            losses[points->n_losses++].accepted = goals.list[g].accepted;
         } else if (open != NULL) {
             unchecked[points->n_unchecked++] = open;
             points->untested[points->n_untested] = open;
@@ -152,6 +176,7 @@ void cs_verdicts_find(const struct cs_weak_search *search, struct cs_weak_points
     points->data_at_risk = cs_data_at_risk(arena, search);
     points->losses = losses;
     points->verdict = overall_verdict(points);
+    points->accepted = accepted_misses(search, points);
     points->unchecked = unchecked;
     points->subjects = search->subjects;
     points->n_subjects = search->n_subjects;

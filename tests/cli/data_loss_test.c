@@ -18,12 +18,22 @@
 #define AT_RISK    "is destroyed, AppData loses all data and its backups"
 #define NO_RISK    " >o 2>&1 && ! grep 'is destroyed' o && cat o"
 #define MET        "The target is met."
+#define UNTESTED   "Not tested"
+
+Test(data_loss, a_replica_that_is_off_tests_the_target_only_if_another_takes_over)
+{
+#define GROUP "--sql availability-group"
+    expect_has(DESIGN(GROUP, ".") RUN "--fault 'PowerLoss N1'", 0, MET);
+    expect_has(DESIGN(GROUP " --sites 2 --recovery-site", ".") RUN "--fault 'PowerLoss N1' --fault "
+                                                                   "'PowerLoss N2'",
+               0, UNTESTED);
+}
 
 Test(data_loss, backups_are_lost_with_their_disk_or_storage)
 {
     expect_has(DESIGN("", ON("s")) RUN "--fault 'FailDisk Data'", 1, ALL_LOST);
     expect_has(RUN "--fault 'DamageDatabase AppData'", 0, MET);
-    expect_has(RUN "--fault 'FailDisk Data' --fault 'RepairDisk Data at 20m'", 0, MET);
+    expect_has(RUN "--fault 'FailDisk Data' --fault 'RepairDisk Data at 20m'", 0, UNTESTED);
     expect_has(DESIGN("", ON("T")) RUN "--fault 'FailDisk Data'", 0, MET);
     expect_has(RUN "--fault FailStorage", 1, ALL_LOST);
     expect_has(RUN "--fault 'FailDisk Log' --fault 'FailDisk Data at 20m'", 1, ALL_LOST);
@@ -50,9 +60,9 @@ Test(data_loss, a_room_without_power_loses_no_data_but_puts_its_backups_at_risk)
     expect_has(DESIGN("--rooms 2 --no-mirror", IN("A")) RUN "--fault 'FailDomain Room A'", 0,
                AT_RISK);
     expect_has(RUN "--fault 'FailDomain Room A' --fault 'RepairDomain Room A at 20m'" NO_RISK, 0,
-               MET);
+               UNTESTED);
     expect_has(DESIGN("--rooms 2 --no-mirror", IN("B")) RUN "--fault 'FailDomain Room A'" NO_RISK,
-               0, MET);
+               0, UNTESTED);
     expect_has(DESIGN("--rooms 2", IN("A")) RUN "--fault 'FailDomain Room A'" NO_RISK, 0, MET);
     expect_has(RUN "--fault 'FailDomain Room A' --fault 'FailDomain Room B at 20m'", 0, AT_RISK);
 }

@@ -119,7 +119,8 @@ Test(first_reading, an_assessment_names_a_split_brain_among_the_remaining_risks)
 
 Test(first_reading, a_met_target_for_data_says_nothing_about_an_outage)
 {
-    expect_has(INIT("--template xprotect --nodes S") "@ run d.json --fault 'PowerLoss S' --runs 1 "
+    expect_has(INIT("--template xprotect --nodes S") "@ run d.json --fault 'DamageDatabase "
+                                                     "Surveillance' --runs 1 "
                                                      "--target 'Configuration=data loss 2d'" WIDE,
                0, "The target is met. No target limits this outage of live and playback video.");
     expect_has(TWO_RECORDERS
@@ -495,7 +496,7 @@ Test(first_reading, an_impossible_procedure_has_the_outage_of_the_real_one)
     expect_has("@ run " CS_SOURCE_DIR
                "/scenarios/xprotect-configuration/xp-configuration-paused.json "
                "--report r.md >o; grep -m1 'downtime\\|log.in' r.md",
-               0, "right procedure, a configuration change stops log-in for 3 min");
+               0, "right procedure, a configuration change stops log-in for 4 min");
 }
 
 Test(first_reading, an_incident_begins_with_the_downtime_of_users)

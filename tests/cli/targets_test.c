@@ -89,9 +89,9 @@ Test(targets, have_a_table_for_spreadsheets)
     cr_expect_str_eq(outcome->out,
                      "service,target,after,target_seconds,seconds,result,runs_met,runs\n"
                      "Log in,outage,node,60.000000,S,missed,0,0\n"
-                     "Log in,data loss,,0.000000,0.000000,met,0,0\n"
                      "Log in,outage,,300.000000,,not tested,0,0\n"
-                     "Log in,outage,storage,3600.000000,,not tested,0,0\n",
+                     "Log in,outage,storage,3600.000000,,not tested,0,0\n"
+                     "Log in,data loss,,0.000000,,not tested,0,0\n",
                      "%s%s", outcome->out, outcome->err);
     free(outcome);
 }
@@ -143,9 +143,9 @@ Test(targets, tell_which_data_is_lost)
 {
     expect_has("@ run " LOSS
                " --runs 1 --target 'Log in=data loss 0s' --target 'Recording=DataLoss 0s'",
-               0, "Both targets met. No target limits this outage of log-in.\n");
+               0, "The target is met. Another was not tested.");
     expect_has("@ run " DISK " --runs 1 --target 'Log in=data loss 0s'", 0,
-               "The target is met. No target limits this outage of log-in.\n"); /* it is repaired */
+               "No target was tested."); /* it is repaired */
 #define RESTORE CS_SOURCE_DIR "/scenarios/xprotect/xp-backup-restore.json"
     expect_has("@ run " RESTORE " --runs 1 --target 'Configuration=data loss 1h'", 0,
                "The target is met. No target limits this outage of log-in.\n");

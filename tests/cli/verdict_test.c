@@ -31,7 +31,7 @@ Test(verdict, a_miss_that_only_repetitions_have_can_be_accepted)
     expect_has(
         PLAN "--target 'Log in=2m' >o; " LUCKY(
             ", \"expect\": [{\"target\": \"Log in\", \"is\": \"missed\"}]") "@ run s.json" WIDE,
-        0, "in 73 of 100 runs", "The scenario accepts");
+        0, "in 73 of 100 runs", "That miss is accepted");
     expect_status("@ test s.json --strict", 0);
     expect_status("@ test s.json --strict --seeds 20", 0);
     expect_has("@ run s.json --target 'Log in=1h'" WIDE, 1, "did not miss its target");

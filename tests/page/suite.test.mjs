@@ -34,9 +34,9 @@ test('the suite in the page is that of the command line', () => opening(async pa
     const cases = stdout.trim().split('\n').slice(0, -1).map(line => JSON.parse(line));
     const RESULTS = { passed: '✓ Passed', failed: '✕ Failed' };
     assert.deepEqual(shown.sort(), cases.map(({ title, outcome }) => `${title} ${RESULTS[outcome]}`).sort());
-    const tests = cases.filter(({ title }) => title !== 'Design review');
-    const failed = tests.filter(({ outcome }) => outcome !== 'passed').length;
-    assert.match(await headline(page).textContent(), new RegExp(`^${failed} of ${tests.length} tests did not pass`));
+    assert.ok(shown.includes('Log in: outage up to 5 min ✕ Failed'));
+    const failed = cases.filter(({ outcome }) => outcome !== 'passed').length;
+    assert.match(await headline(page).textContent(), new RegExp(`^${failed} of ${cases.length} tests did not pass`));
 
     await click(page, 'Save the test report');
     const word = await downloaded(page, 'Save as Word');

@@ -6,9 +6,12 @@ import { type Design, DESIGN_FILE, fileOf, FIRST, type Scenario } from '../state
 
 /** A line of `clustersim test --json`. */
 export interface TestCase {
+    readonly case: string;
     readonly file: string;
     readonly title: string;
     readonly outcome: 'passed' | 'failed' | 'undecided' | 'error' | 'skipped';
+    /** What decides a target of the design. */
+    readonly finding?: string;
     readonly problems: readonly { readonly sentence: string }[];
 }
 
@@ -18,6 +21,11 @@ export interface Suite {
     readonly files: Files;
     /** Those that did not pass come first. Otherwise the order is that of `init suite`. */
     readonly cases: readonly TestCase[];
+}
+
+/** A target is skipped if the design has no failure that it applies to. */
+export function isGood(outcome: TestCase['outcome']): boolean {
+    return outcome === 'passed' || outcome === 'skipped';
 }
 
 const KIND = { kind: 'suite' };
@@ -42,7 +50,7 @@ export async function suiteOf(program: Program, design: Design): Promise<Suite> 
         throw new Error(err);
     }
     const placeOf = ({ file, outcome }: TestCase) =>
-        made.out.indexOf(` ${file}`) + (outcome === 'passed' ? made.out.length : 0);
+        made.out.indexOf(` ${file}`) + (isGood(outcome) ? made.out.length : 0);
     const cases = lines.map((line) => JSON.parse(line) as TestCase);
     last = { design, files, cases: cases.sort((one, other) => placeOf(one) - placeOf(other)) };
     return last;
@@ -53,13 +61,13 @@ export function commandOf({ files }: Suite): Command {
     return { args: TEST, files };
 }
 
-/** What its file says it does. `scenario` is undefined for the review, which simulates nothing. */
-export function contentOf({ files, design }: Suite, { file }: TestCase) {
-    const { $schema, ...content } = JSON.parse(files[file] ?? '{}') as Partial<Scenario> & {
-        readonly $schema?: string;
-    };
+/** What its file says it does. `scenario` is undefined for the review and the targets. */
+export function contentOf({ files, design }: Suite, { file, finding }: TestCase) {
+    // Whatever the user goes on to try in the diagram is judged by the targets.
+    const { $schema, targets, ...content } = JSON.parse(files[file] ?? '{}') as Partial<Scenario> &
+        Readonly<Record<'$schema' | 'targets', string | undefined>>;
     const scenario: Scenario | undefined = content.actions && { ...FIRST, ...content, design };
-    return { description: content.description ?? '', scenario };
+    return { description: finding ?? content.description ?? '', scenario };
 }
 
 /** The files in a folder of that name. */

@@ -9,12 +9,12 @@ import { DocumentDialog } from '../share/document-dialog';
 import { download, stemOf } from '../share/download';
 import { type Design, isEqual, nameOf, objectOf, type Scenario } from '../state/scenario';
 import type { View } from '../view';
-import { commandOf, contentOf, type Suite, suiteOf, type TestCase, zipOf } from './suite';
+import { commandOf, contentOf, isGood, type Suite, suiteOf, type TestCase, zipOf } from './suite';
 import './tests.css';
 
 const PURPOSE =
-    'Each test injects one failure or planned change into your design. It checks the recovery ' +
-    'against the documented behaviour and against your targets.';
+    'Most tests inject one failure or planned change into your design, and check the recovery. ' +
+    'Each target also has a test of its own, which tries every single failure.';
 const NO_TARGET =
     ' Your design has no targets, so a test also passes if its outage is long. ' +
     'Enter them in Design.';
@@ -26,7 +26,7 @@ const OUTCOMES = {
     failed: ['Failed', 'bad'],
     error: ['Error', 'bad'],
     undecided: ['Undecided', 'plain'],
-    skipped: ['Skipped', 'plain'],
+    skipped: ['Not tested', 'plain'],
 } as const;
 
 interface Answer {
@@ -52,15 +52,11 @@ function useSuite(program: Program, design: Design): Answer {
     return answer?.design === design ? answer : { design };
 }
 
-/** As in the report, the design review is not counted among the tests. */
-function headlineOf(suite: Suite): string {
-    const isTest = (one: TestCase) => contentOf(suite, one).scenario !== undefined;
-    const others = suite.cases.filter(({ outcome }) => outcome !== 'passed');
-    const [all, failed] = [suite.cases.filter(isTest).length, others.filter(isTest).length];
-    const verdict = failed
-        ? `${failed} of ${all} tests did not pass.`
-        : `Your design passes all ${all} tests.`;
-    return others.length > failed ? `${verdict} The design review found a problem.` : verdict;
+function headlineOf({ cases }: Suite): string {
+    const failed = cases.filter(({ outcome }) => !isGood(outcome)).length;
+    return failed
+        ? `${failed} of ${cases.length} tests did not pass.`
+        : `Your design passes all ${cases.length} tests.`;
 }
 
 export function Tests(view: View) {
@@ -139,7 +135,7 @@ function List({ suite, scenario, change }: View & { readonly suite: Suite }) {
                 const { description, scenario: own } = contentOf(suite, one);
                 const [result, tone] = OUTCOMES[one.outcome];
                 return (
-                    <li key={one.file}>
+                    <li key={one.case}>
                         <b class={tone}>{MARKS[tone] + result}</b>
                         <p>
                             <b>{one.title}</b>
@@ -155,8 +151,8 @@ function List({ suite, scenario, change }: View & { readonly suite: Suite }) {
                                 Show in the diagram
                             </button>
                         ) : (
-                            <a class="button" href="#design">
-                                Show the review
+                            <a class="button" href={one.finding ? '#assessment' : '#design'}>
+                                {one.finding ? 'Show the assessment' : 'Show the review'}
                             </a>
                         )}
                     </li>

@@ -124,7 +124,7 @@ static void say_gaps(const struct cs_document *document, const struct cs_suite_r
             cs_say_sentence(out, cs_doc_fixed(document, texts[kind]));
         }
     }
-    if (report->pages->tests[0]->has_availability_target) {
+    if (report->pages->tests[0]->has_availability_target && report->n_targets == 0) {
         cs_say_sentence(out, cs_doc_fixed(document, CS_T_SUITE_NO_AVAILABILITY));
     }
 }
@@ -151,10 +151,12 @@ static void add_problems(struct cs_document *document, const struct cs_suite_cas
 {
     cs_doc_list(document);
     for (size_t i = 0; i < result->n_problems && i < MOST_ROWS; i++) {
-        cs_doc_add(
-            document,
-            cs_doc_sentence(document, cs_doc_without_types(document, result->problems[i].sentence)),
-            CS_INK_BAD, 0);
+        const struct cs_problem *it = &result->problems[i];
+        if (strcmp(it->kind, "missing-test") != 0) { /* it names the sender's files */
+            cs_doc_add(document,
+                       cs_doc_sentence(document, cs_doc_without_types(document, it->sentence)),
+                       CS_INK_BAD, 0);
+        }
     }
     (void)cs_doc_drop_if_empty(document);
 }
@@ -234,11 +236,13 @@ static void add_review(struct cs_document *document, const struct cs_suite_repor
 {
     for (const struct cs_reported_test *it = report->tests; it < report->tests + report->count;
          it++) {
-        if (it->is_review && it->result->outcome <= CS_OUTCOME_FAILED) {
+        if (it->is_review && !it->result->is_target && !cs_test_is_missing(it)) {
+            const size_t section = document->count;
             cs_doc_section(document,
                            cs_arena_printf(document->arena, "review-%td", it - report->tests),
                            CS_T_SUITE_FINDINGS);
-            if (it->result->outcome == CS_OUTCOME_PASSED) {
+            document->blocks[section].words[0].more = cs_test_named(document, it);
+            if (it->result->outcome != CS_OUTCOME_FAILED) {
                 cs_doc_text(document, CS_INK_PLAIN,
                             cs_doc_fixed(document, CS_T_SUITE_REVIEW_PASSED));
             }
@@ -254,7 +258,7 @@ static void add_missing(struct cs_document *document, const struct cs_suite_repo
     cs_doc_list(document);
     for (const struct cs_reported_test *it = report->tests; it < report->tests + report->count;
          it++) {
-        if (it->run == NULL && !(it->is_review && it->result->outcome <= CS_OUTCOME_FAILED)) {
+        if (cs_test_is_missing(it)) {
             cs_doc_add(document, cs_test_title(document->arena, it), CS_INK_DOUBT, 0);
         }
     }
@@ -285,7 +289,10 @@ static void add_design(struct cs_document *document, const struct cs_suite_repor
     cs_doc_list(document);
     cs_doc_add(document, cs_doc_fixed(document, CS_T_LEAD_LIMIT_SIMULATED), CS_INK_PLAIN, 0);
     cs_doc_add(document, cs_doc_fixed(document, CS_T_SUITE_LIMIT_RUNS), CS_INK_PLAIN, 0);
-    cs_doc_add(document, cs_doc_fixed(document, CS_T_SUITE_LIMIT_FAILURES), CS_INK_PLAIN, 0);
+    cs_doc_add(document,
+               cs_doc_fixed(document, report->n_targets > 0 ? CS_T_SUITE_LIMIT_PAIRS
+                                                            : CS_T_SUITE_LIMIT_FAILURES),
+               CS_INK_PLAIN, 0);
     cs_doc_add_origin(document);
 }
 
@@ -316,6 +323,9 @@ static struct cs_document *tell(const struct cs_result *result, struct cs_arena 
     cs_suite_headline(document, report);
     if (report->n_pages > 0) {
         cs_suite_results(document, report);
+    }
+    cs_suite_targets(document, report);
+    if (report->n_pages > 0) {
         cs_suite_recommendations(document, report);
         add_system(document, report);
         add_certainty(document, report);

@@ -215,7 +215,7 @@ static void say_longest(const struct cs_document *document, const struct cs_suit
 static void say_targets(const struct cs_document *document, const struct cs_suite_report *report,
                         struct asked asked, struct cs_text *out)
 {
-    const size_t told = asked.missed == 0 ? asked.count : asked.missed;
+    const size_t told = asked.missed == 0 && report->n_targets == 0 ? asked.count : asked.missed;
     const char *last = NULL;
     for (size_t i = 0; i < told && i < MOST_TARGETS; i++) {
         say_target(document, report, asked.list[i], &last, out);
@@ -231,7 +231,9 @@ static void say_targets(const struct cs_document *document, const struct cs_suit
     if (asked.missed == 0) {
         say_longest(document, report, out);
     }
-    cs_say_sentence(out, asked.count == 0 ? cs_doc_fixed(document, CS_T_SUITE_NO_TARGETS) : NULL);
+    cs_say_sentence(out, asked.count + report->n_targets == 0
+                             ? cs_doc_fixed(document, CS_T_SUITE_NO_TARGETS)
+                             : NULL);
 }
 
 /* ---- The whole ---- */
@@ -243,30 +245,95 @@ static struct chosen with_verdict(const struct cs_document *document,
     return choose(document, report, has_verdict, &verdict);
 }
 
-/* A missed target comes first, then a failed test: neither may hide behind good news. Nor
- * does a target that applies to few tests speak for all. */
+/* The test cases with this outcome: all of them, or only those of a design's targets. */
+static size_t count_outcomes(const struct cs_suite_report *report, enum cs_outcome outcome,
+                             bool of_targets)
+{
+    size_t count = 0;
+    for (const struct cs_reported_test *it = report->tests; it < report->tests + report->count;
+         it++) {
+        count += it->result->outcome == outcome && (it->result->is_target || !of_targets);
+    }
+    return count;
+}
+
+/* Also the misses that are accepted. */
+static size_t count_missed_targets(const struct cs_suite_report *report)
+{
+    size_t count = count_outcomes(report, CS_OUTCOME_FAILED, true);
+    for (size_t i = 0; i < report->count; i++) {
+        count += report->tests[i].result->is_target && report->tests[i].result->n_accepted > 0;
+    }
+    return count;
+}
+
+/* A missed target comes first, then a failed test: neither may hide behind good news. Only the
+ * review of a design can say that the system meets its targets. Tests count as on the screen. */
 static const char *verdict_of(const struct cs_document *document,
                               const struct cs_suite_report *report, struct asked asked)
 {
-    const size_t met = with_verdict(document, report, CS_TEST_MET).count;
-    const size_t failed = with_verdict(document, report, CS_TEST_UNEXPECTED).count;
+    const size_t missed = with_verdict(document, report, CS_TEST_MISSED).count +
+                          count_missed_targets(report);
+    const size_t failed = count_outcomes(report, CS_OUTCOME_FAILED, false) +
+                          count_outcomes(report, CS_OUTCOME_ERROR, false);
+    const size_t open = count_outcomes(report, CS_OUTCOME_UNDECIDED, false);
     const size_t helped = choose(document, report, needs_help, NULL).count;
-    const size_t judged = report->n_runs - with_verdict(document, report, CS_TEST_NO_TARGET).count;
-    const bool by_targets = asked.missed > 0 || (failed == 0 && 2 * met > report->n_runs);
-    const enum cs_fixed_text text = !by_targets     ? (failed > 0    ? CS_T_SUITE_FAILS
-                                                       : helped == 0 ? CS_T_SUITE_RECOVERS_ALL
-                                                                     : CS_T_SUITE_RECOVERS_SOME)
-                                    : met == judged ? CS_T_SUITE_MEETS_ALL
-                                    : met == 0 &&
-                                            with_verdict(document, report, CS_TEST_MISSED).count ==
-                                                judged
-                                        ? CS_T_SUITE_MEETS_NONE
-                                        : CS_T_SUITE_MEETS_SOME;
-    return FILLED(document, text, {"targets", cs_doc_number(document, asked.count)},
-                  {"count", cs_doc_number(document, by_targets   ? met
-                                                    : failed > 0 ? failed
-                                                                 : helped)},
-                  {"total", cs_doc_number(document, by_targets ? judged : report->n_runs)});
+    const size_t met = count_outcomes(report, CS_OUTCOME_PASSED, true);
+    const struct {
+        bool holds;
+        enum cs_fixed_text text;
+        size_t count;
+    } verdicts[] = {
+        {missed == report->count, CS_T_SUITE_MEETS_NONE, missed},
+        {missed > 0, CS_T_SUITE_MISSES_SOME, missed},
+        {failed > 0, CS_T_SUITE_FAILS, failed},
+        {open > 0 && report->count > 1, CS_T_SUITE_OPEN_TARGETS, open},
+        {met > 0 && met == report->n_targets, CS_T_SUITE_MEETS_ALL, 0},
+        {met > 0 || 2 * with_verdict(document, report, CS_TEST_MET).count > report->n_runs,
+         CS_T_SUITE_MISSES_NONE, 0},
+        {helped > 0, CS_T_SUITE_RECOVERS_SOME, helped},
+        {true, CS_T_SUITE_RECOVERS_ALL, 0}};
+    size_t first = 0;
+    while (!verdicts[first].holds) {
+        first++;
+    }
+    const size_t targets = report->n_targets > asked.count ? report->n_targets : asked.count;
+    return FILLED(document, verdicts[first].text, {"targets", cs_doc_number(document, targets)},
+                  {"count", cs_doc_number(document, verdicts[first].count)},
+                  {"total", cs_doc_number(document, report->count)});
+}
+
+/* What the review says of the design's targets. */
+static void say_reviewed(const struct cs_document *document, const struct cs_suite_report *report,
+                         struct cs_text *out)
+{
+    const size_t missed = count_missed_targets(report);
+    const size_t open = count_outcomes(report, CS_OUTCOME_UNDECIDED, true);
+    const size_t met = count_outcomes(report, CS_OUTCOME_PASSED, true);
+    const enum cs_fixed_text text = missed == report->n_targets ? CS_T_SUITE_TARGETS_MISSED
+                                    : missed > 0                ? CS_T_SUITE_SOME_TARGETS_MISSED
+                                    : open > 0                  ? CS_T_SUITE_TARGETS_OPEN
+                                                                : CS_T_SUITE_TARGETS_MET;
+    if (missed + open > 0 || (met > 0 && met == report->n_targets)) {
+        cs_say_sentence(out, FILLED(document, text,
+                                    {"count", cs_doc_number(document, missed > 0 ? missed
+                                                                      : open > 0 ? open
+                                                                                 : met)},
+                                    {"total", cs_doc_number(document, report->n_targets)}));
+    }
+}
+
+static void say_accepted(const struct cs_document *document, const struct cs_suite_report *report,
+                         struct cs_text *out)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < report->count; i++) {
+        const struct cs_suite_case *it = report->tests[i].result;
+        count += it->n_accepted > 0 && it->outcome == CS_OUTCOME_PASSED;
+    }
+    cs_say_sentence(out, count == 0 ? NULL
+                                    : FILLED(document, CS_T_SUITE_ACCEPTED_IN,
+                                             {"count", cs_doc_number(document, count)}));
 }
 
 /* The test cases that have no run. */
@@ -275,13 +342,17 @@ static void say_others(const struct cs_document *document, const struct cs_suite
 {
     size_t missing = 0;
     size_t flaws = 0;
+    bool is_incomplete = false;
     for (const struct cs_reported_test *it = report->tests; it < report->tests + report->count;
          it++) {
-        const bool is_reviewed = it->is_review && it->result->outcome <= CS_OUTCOME_FAILED;
-        missing += it->run == NULL && !is_reviewed;
-        flaws += is_reviewed && it->result->outcome == CS_OUTCOME_FAILED ? it->result->n_problems
-                                                                         : 0;
+        missing += cs_test_is_missing(it);
+        cs_say_sentence(out, it->result->n_left_out > 0 ? it->result->finding : NULL);
+        for (size_t i = 0; it->is_review && i < it->result->n_problems; i++) {
+            flaws += strcmp(it->result->problems[i].kind, "review") == 0;
+            is_incomplete |= strcmp(it->result->problems[i].kind, "missing-test") == 0;
+        }
     }
+    cs_say_sentence(out, is_incomplete ? cs_doc_fixed(document, CS_T_SUITE_INCOMPLETE) : NULL);
     cs_say_sentence(out, flaws == 0 ? NULL
                                     : FILLED(document, CS_T_SUITE_REVIEW_FAILS,
                                              {"count", cs_doc_number(document, flaws)}));
@@ -294,6 +365,8 @@ void cs_suite_headline(struct cs_document *document, const struct cs_suite_repor
 {
     struct cs_text text = {0};
     const struct asked asked = targets_of(document->arena, report);
+    say_reviewed(document, report, &text);
+    say_accepted(document, report, &text);
     if (report->n_runs > 0) {
         (void)say_of(document, choose(document, report, loses_data, NULL), CS_T_SUITE_LOSES_DATA,
                      &text);
@@ -318,7 +391,8 @@ void cs_suite_headline(struct cs_document *document, const struct cs_suite_repor
     }
     say_others(document, report, &text);
     cs_doc_headline(document, CS_INK_BOLD,
-                    report->n_runs == 0 ? cs_doc_fixed(document, CS_T_SUITE_NO_RUNS)
-                                        : verdict_of(document, report, asked),
+                    report->n_runs + report->n_targets == 0
+                        ? cs_doc_fixed(document, CS_T_SUITE_NO_RUNS)
+                        : verdict_of(document, report, asked),
                     text.length == 0 ? NULL : cs_text_keep(document->arena, &text));
 }

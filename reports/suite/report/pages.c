@@ -81,7 +81,8 @@ static size_t main_kind_of(const struct cs_reported_test *test)
     case CS_SITUATION_FAILURE: {
         const struct cs_record *fault = occasion->deeds.list[0];
         const enum cs_verb_id verb = cs_verb_named(fault->what);
-        return verb == CS_V_FAIL_DISK || verb == CS_V_FAIL_REPLICA_DISK || verb == CS_V_POWER_LOSS
+        return verb == CS_V_FAIL_DISK || verb == CS_V_FAIL_REPLICA_DISK ||
+                       verb == CS_V_FAIL_ARRAY || verb == CS_V_POWER_LOSS
                    ? CS_MAIN_DISK
                    : CS_MAIN_TESTS;
     }
@@ -239,6 +240,14 @@ struct cs_suite_report *cs_suite_report_make(struct cs_arena *arena, struct cs_r
         for (size_t k = 0; k < report->pages[i].count; k++) {
             report->pages[i].tests[k]->number = ++report->n_runs;
         }
+    }
+    size_t number = report->n_runs;
+    for (struct cs_reported_test *it = tests; it < tests + count; it++) {
+        it->number = it->result->is_target ? ++number : it->number;
+    }
+    report->n_targets = number - report->n_runs;
+    for (struct cs_reported_test *it = tests; it < tests + count; it++) {
+        it->number = it->number == 0 ? ++number : it->number;
     }
     return report;
 }

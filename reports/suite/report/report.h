@@ -16,9 +16,9 @@ struct cs_reported_test {
     bool has_availability_target; /* its design; no trace says so */
     const char *design;           /* the same text for tests of the same design */
     const char *design_title;     /* NULL: its design has none */
-    /* Set by cs_suite_report_make, for a test that has a run. */
-    const struct cs_summary *summary;
-    size_t number; /* from 1, in the order of the pages */
+    /* Set by cs_suite_report_make. */
+    const struct cs_summary *summary; /* of a test that has a run */
+    size_t number; /* from 1: in the order of the pages, then the targets, then all others */
 };
 
 /* The main scenarios, in the order of their pages. */
@@ -38,7 +38,7 @@ struct cs_suite_report {
     struct cs_suite_page *pages; /* the main scenarios first, then the worst */
     size_t n_pages;
     bool has_main[CS_MAIN_TESTS];
-    size_t n_runs; /* tests that have a number */
+    size_t n_runs, n_targets; /* tests that have a run; those that judge a target of a design */
 };
 
 /* Puts the tests on pages; in a full report each on its own. The caller may then give advice to the
@@ -65,6 +65,13 @@ enum cs_test_verdict cs_test_verdict_of(const struct cs_reported_test *test);
 /* Whether it failed for a reason besides its targets. */
 bool cs_test_is_unexpected(const struct cs_reported_test *test);
 
+/* Whether it has neither a run nor a verdict on its design. */
+static inline bool cs_test_is_missing(const struct cs_reported_test *test)
+{
+    return test->run == NULL && !test->result->is_target &&
+           !(test->is_review && test->result->outcome <= CS_OUTCOME_UNDECIDED);
+}
+
 /* The title of its scenario, or else its name. */
 const char *cs_test_title(struct cs_arena *arena, const struct cs_reported_test *test);
 
@@ -88,6 +95,7 @@ const char *cs_family_name(struct cs_arena *arena, const char *id);
 
 /* The parts of the overview. */
 void cs_suite_headline(struct cs_document *document, const struct cs_suite_report *report);
+void cs_suite_targets(struct cs_document *document, const struct cs_suite_report *report);
 void cs_suite_results(struct cs_document *document, const struct cs_suite_report *report);
 void cs_suite_recommendations(struct cs_document *document, const struct cs_suite_report *report);
 

@@ -61,7 +61,8 @@ static enum cs_fixed_text text_of(const struct cs_summary *summary)
     case CS_COURSE_QUORUM:
         return CS_T_HAPPENS_QUORUM;
     case CS_COURSE_UNNOTICED:
-        return CS_T_HAPPENS_UNNOTICED;
+        return summary->ending.state == CS_FINAL_RECOVERED ? CS_T_HAPPENS_RETURNS
+                                                           : CS_T_HAPPENS_UNNOTICED;
     case CS_COURSE_WORK_FAILED:
         return course->occasion.is_change_lost ? CS_T_HAPPENS_CHANGE_LOST
                                                : CS_T_HAPPENS_WORK_FAILED;
@@ -212,6 +213,11 @@ static void add_verdict(struct cs_document *document, const struct cs_reported_t
     for (size_t i = 1; i < targets->missed; i++) {
         worst = targets->list[i].misses > worst->misses ? &targets->list[i] : worst;
     }
+    if (verdict == CS_TEST_MISSED && test->result->outcome == CS_OUTCOME_PASSED &&
+        test->result->n_accepted > 0) {
+        cs_doc_add(document, cs_doc_fixed(document, CS_T_SUITE_MISS_IS_ACCEPTED), CS_INK_BAD, 0);
+        return;
+    }
     cs_doc_add(document,
                verdict == CS_TEST_MISSED && cs_target_varies(worst)
                    ? cs_target_verdict(test->run, worst)
@@ -273,5 +279,40 @@ void cs_suite_results(struct cs_document *document, const struct cs_suite_report
     cs_doc_table(document, NULL, columns, CS_LEN(columns) - !has_verdicts);
     for (size_t i = 0; i < report->n_pages; i++) {
         add_row(document, &report->pages[i], service, has_verdicts);
+    }
+}
+
+void cs_suite_targets(struct cs_document *document, const struct cs_suite_report *report)
+{
+    static const struct {
+        enum cs_fixed_text text;
+        enum cs_ink ink;
+    } looks[CS_OUTCOMES] = {[CS_OUTCOME_PASSED] = {CS_T_MET, CS_INK_GOOD},
+                            [CS_OUTCOME_FAILED] = {CS_T_MISSED, CS_INK_BAD},
+                            [CS_OUTCOME_UNDECIDED] = {CS_T_TARGET_OPEN, CS_INK_DOUBT},
+                            [CS_OUTCOME_SKIPPED] = {CS_T_NOT_TESTED, CS_INK_FAINT}};
+    if (report->n_targets == 0) {
+        return;
+    }
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_SUITE_TEST), CS_ALIGN_START, 0},
+        {"", CS_ALIGN_START, 3},
+        {cs_doc_fixed(document, CS_T_SUITE_FINDING), CS_ALIGN_START, 5},
+        {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, 0}};
+    cs_doc_section(document, "targets", CS_T_SUITE_TARGETS);
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    for (const struct cs_reported_test *it = report->tests; it < report->tests + report->count;
+         it++) {
+        const struct cs_suite_case *result = it->result;
+        if (result->is_target) {
+            const bool is_accepted = result->n_accepted > 0;
+            cs_doc_add(document, cs_doc_number(document, it->number), CS_INK_BOLD, 0);
+            cs_doc_add(document, result->title, CS_INK_BOLD, 0);
+            cs_doc_add(document, result->finding, CS_INK_PLAIN, 0);
+            cs_doc_add(document,
+                       cs_doc_fixed(document, is_accepted ? CS_T_SUITE_MISS_IS_ACCEPTED
+                                                          : looks[result->outcome].text),
+                       is_accepted ? CS_INK_BAD : looks[result->outcome].ink, 0);
+        }
     }
 }

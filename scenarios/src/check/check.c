@@ -354,17 +354,6 @@ char cs_drive_letter(const char *path)
     return first >= 'a' && first <= 'z' && path[1] == ':' ? (char)(first - 'a' + 'A') : '\0';
 }
 
-int cs_disk_of_path(const struct cs_design *design, const char *path)
-{
-    const int letter = cs_own_drive(design, path);
-    for (int i = 0; letter != '\0' && i < design->n_disks; i++) {
-        if (cs_drive_letter(design->disks[i].volume) == letter) {
-            return i;
-        }
-    }
-    return CS_NONE;
-}
-
 /* ---- The review ---- */
 
 /* The elements of a list, by place, with room for `count` of them. */

@@ -2,6 +2,7 @@
 #ifndef CS_CHECKING_H
 #define CS_CHECKING_H
 
+#include "models/sql/data_places.h"
 #include "scenarios/src/check/check.h"
 #include "scenarios/src/reader/json.h"
 
@@ -70,9 +71,6 @@ int cs_checked_sql(const struct cs_checking *c);
 
 /* Whether a resource depends, itself or through others, on another one. */
 bool cs_depends_on(const struct cs_checking *c, int resource, int provider);
-
-/* The disk whose volume has the letter that `path` begins with; CS_NONE. */
-int cs_disk_of_path(const struct cs_design *design, const char *path);
 
 /* "F" of "F:\Data"; 0 when it begins with no letter and colon. */
 char cs_drive_letter(const char *path);

@@ -127,6 +127,10 @@ static void apply_targets(struct load *load, const cJSON *scenario, cJSON *desig
 {
     struct cs_reader *reader = &load->reader;
     const cJSON *targets = cs_json_member(scenario, "targets");
+    if (cJSON_IsString(targets) && cs_same_name(targets->valuestring, "none")) {
+        cJSON_Delete(cJSON_DetachItemViaPointer(design, cs_json_member(design, "Targets")));
+        return;
+    }
     if (targets == NULL || !cs_is_object(reader, targets, "targets (service and duration)")) {
         return;
     }
@@ -189,7 +193,9 @@ static const char *design_meant(struct cs_reader *reader, const char *name, cons
 {
     struct cs_arena *arena = reader->arena;
     if (!cs_file_is_absolute(name) && cs_file_is_regular(cs_file_above(arena, file, name))) {
-        return cs_arena_printf(arena, " The path is relative to the scenario's folder. Write %s.",
+        return cs_arena_printf(arena,
+                               " The path is relative to the scenario's folder. Write %s. If the "
+                               "design has moved, write its new path.",
                                cs_quoted(reader, cs_arena_printf(arena, "../%s", name)));
     }
     return cs_meant(reader, cs_file_nearest(arena, cs_file_beside(arena, file, name)));

@@ -151,6 +151,39 @@ static void read_tags(struct cs_reader *reader, const cJSON *list, struct cs_sui
     suite->tags = tags;
 }
 
+static void read_left_out(struct cs_reader *reader, const cJSON *object,
+                          struct cs_suite_file *suite)
+{
+    if (object == NULL || !cs_is_object(reader, object, "names of tests with a reason for each")) {
+        return;
+    }
+    struct cs_left_out_tests *all = &suite->left_out;
+    const size_t room = (size_t)cJSON_GetArraySize(object) + 1;
+    all->names = CS_NEW_ARRAY(reader->arena, const char *, room);
+    all->reasons = CS_NEW_ARRAY(reader->arena, const char *, room);
+    for (const cJSON *item = object->child; item != NULL; item = item->next) {
+        const char *reason = "";
+        if (cs_read_text(reader, item, "the reason, as text in quotes", &reason) &&
+            reason[strspn(reason, " ")] == '\0') {
+            cs_error(reader, item, "The reason is empty. Say why this test is left out.");
+        }
+        all->reasons[all->count] = reason;
+        all->names[all->count++] = cs_keep(reader, item->string);
+    }
+}
+
+bool cs_is_left_out(struct cs_left_out_tests tests, const char *name)
+{
+    const size_t length = strlen(name);
+    bool is = false;
+    for (size_t i = 0; i < tests.count; i++) {
+        const char *own = tests.names[i];
+        is = is || (strncmp(own, name, length) == 0 &&
+                    (own[length] == '\0' || strcmp(own + length, ".json") == 0));
+    }
+    return is;
+}
+
 static void read_paths(struct cs_reader *reader, const cJSON *root, struct cs_suite_file *suite)
 {
     const cJSON *list = cs_json_member(root, "scenarios");
@@ -178,8 +211,9 @@ static void read_paths(struct cs_reader *reader, const cJSON *root, struct cs_su
 
 static const struct cs_suite_file *read_suite(struct cs_reader *reader, const cJSON *root)
 {
-    static const char *const members[] = {"$schema", "title", "description", "scenarios", "tags",
-                                          "seeds",   "set",   "matrix",      "review"};
+    static const char *const members[] = {"$schema", "title",  "description", "scenarios",
+                                          "tags",    "seeds",  "set",         "matrix",
+                                          "review",  "leftOut"};
     struct cs_suite_file *suite = CS_NEW(reader->arena, struct cs_suite_file);
     const char *ignored = NULL;
     if (!cs_is_object(reader, root, "a suite")) {
@@ -199,6 +233,7 @@ static const struct cs_suite_file *read_suite(struct cs_reader *reader, const cJ
     if (cs_json_member(root, "seeds") != NULL) {
         read_seeds(reader, cs_json_member(root, "seeds"), suite);
     }
+    read_left_out(reader, cs_json_member(root, "leftOut"), suite);
     read_matrix(reader, root, suite);
     return suite;
 }

@@ -23,9 +23,19 @@ struct cs_suite_path {
     uint32_t line, column; /* where it is written */
 };
 
+/* The tests of `init suite` that the folder of a review lacks on purpose. */
+struct cs_left_out_tests {
+    const char **names, **reasons;
+    size_t count;
+};
+
+/* Whether the list has this name, with or without ".json". */
+bool cs_is_left_out(struct cs_left_out_tests tests, const char *name);
+
 struct cs_suite_file {
     const char *title; /* NULL: it has none */
     const char *review; /* the design whose review is a test case, from the suite's folder; NULL */
+    struct cs_left_out_tests left_out;
     const struct cs_suite_path *paths;
     size_t n_paths;
     const char *const *tags; /* that every case of the suite has besides its scenario's */

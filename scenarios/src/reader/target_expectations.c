@@ -91,7 +91,7 @@ struct adding {
     struct cs_arena *arena;
     struct cs_expectation *list;
     int count;
-    const char *subject;
+    const char *subject, *accepted;
     const char *file; /* the scenario's */
     uint32_t line;    /* of the target in that file; 0: it stands elsewhere */
 };
@@ -103,6 +103,7 @@ static struct cs_expectation *add(struct adding *adding, const char *form, cs_ti
     *added = (struct cs_expectation){.id = cs_arena_printf(adding->arena, "target %s%s%s",
                                                            strchr(adding->subject, '/') + 1,
                                                            detail[0] == '\0' ? "" : ", ", detail),
+                                     .accepted = adding->accepted,
                                      .form = form,
                                      .subject = adding->subject,
                                      .value = limit,
@@ -122,12 +123,14 @@ static void expect_target(struct adding *adding, const struct cs_service_target 
     adding->subject = target->subject;
     set_line(adding, target, CS_AFTER_OTHER);
     if (target->longest_outage > 0) {
+        adding->accepted = target->accepted.outage[CS_AFTER_OTHER];
         (void)add(adding, "target-outage", target->longest_outage, "");
     }
     for (int type = 0; type < CS_AFTER_TYPES; type++) {
         if (target->after[type] > 0) {
             const struct cs_failure_type_names *names = &cs_failure_types[type];
             set_line(adding, target, type);
+            adding->accepted = target->accepted.outage[type];
             add(adding, "target-outage", target->after[type], names->title)->to = names->wire;
         }
     }
@@ -135,6 +138,7 @@ static void expect_target(struct adding *adding, const struct cs_service_target 
         return;
     }
     set_line(adding, target, CS_AFTER_OTHER);
+    adding->accepted = target->accepted.data_loss;
     if (target->unstored != NULL) {
         add(adding, "target-data-loss", target->data_loss, target->unstored)->to = target->unstored;
     }

@@ -125,6 +125,7 @@ static void check_paths(const char *place, const char *command)
 }
 
 struct session {
+    bool skips; /* the examples of this section */
     char folder[256];
     int pages, count;
 };
@@ -161,7 +162,8 @@ static void run_example(struct session *session, const char *place, const char *
     char command[COMMAND_MAX];
     (void)snprintf(command, sizeof command, "%s", example);
     shorten(command);
-    if (strncmp(command, "clustersim init ", 16) == 0) { /* it creates what others are given */
+    if (manual_matches(command, "^clustersim init (design|scenario) ") &&
+        strstr(command, "--force") == NULL) { /* it creates what others are given */
         replace(command, "( \\||$)", strchr(command, '|') == NULL ? " --force" : " |");
     }
     cr_assert_eq(setenv("EXAMPLE", command, 1), 0);
@@ -225,12 +227,19 @@ Test(examples, of_the_manual_work)
 
 static bool makes_design(const struct manual_line *line)
 {
-    return manual_matches(line->text, COMMAND "init design ");
+    return manual_matches(line->text, COMMAND "init design ") &&
+           strstr(line->text, "--force") == NULL;
 }
 
-static void run_later_step(const struct manual_line *line, void *session)
+/* The section that changes the design is about the first one alone. */
+static void run_later_step(const struct manual_line *line, void *context)
 {
-    if (line->fence != NULL && manual_matches(line->text, COMMAND) && !makes_design(line)) {
+    struct session *session = context;
+    if (manual_matches(line->text, "^## ")) {
+        session->skips = session->pages > 0 && manual_matches(line->text, "Change the design");
+    }
+    if (line->fence != NULL && manual_matches(line->text, COMMAND) && !makes_design(line) &&
+        !session->skips) {
         run_example(session, line->page, line->text, line->note);
     }
 }

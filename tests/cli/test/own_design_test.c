@@ -7,7 +7,7 @@
 #define DESIGN(options) "@ init design d.json " options " >o; "
 #define SUITE(options)  DESIGN(options) "@ init suite t --design d.json >o; "
 #define EDIT(filter)    "jq '" filter "' d.json >e; mv e d.json; "
-#define NAMES           "ls t | grep -v schema | sed 's/.json//' | xargs"
+#define NAMES           "ls t | grep -v -e schema -e checksums | sed 's/.json//' | xargs"
 
 Test(own_design, gets_the_tests_that_fit_its_architecture)
 {
@@ -15,15 +15,17 @@ Test(own_design, gets_the_tests_that_fit_its_architecture)
         const char *options, *names;
     } rows[] = {
         {"--template sql",
-         "crash-sql-server-agent crash-sql-server design-review disk-loss network-heartbeat "
-         "network-public node-restart power-loss-n1 power-loss-n2 power-loss-other-servers "
-         "repeated-crashes witness\n"},
+         "crash-sql-server-agent crash-sql-server database-restore design-review disk-loss "
+         "failover-limit network-heartbeat network-public node-drain node-restart planned-move "
+         "power-loss-n1 power-loss-n2 power-loss-other-servers repeated-crashes "
+         "second-crash-sql-server-agent second-crash-sql-server witness\n"},
         {"--template failover-pair",
-         "crash-management-server crash-sql-server design-review disk-loss network-public "
-         "node-restart power-loss-n1 power-loss-n2 power-loss-other-servers repeated-crashes\n"},
+         "crash-management-server crash-sql-server database-restore design-review disk-loss "
+         "failover-limit network-public node-restart planned-move power-loss-n1 power-loss-n2 "
+         "power-loss-other-servers repeated-crashes\n"},
         {"--template xprotect --nodes S",
-         "configuration-change design-review disk-loss network-public node-restart "
-         "power-loss-other-servers power-loss-s\n"},
+         "configuration-change database-restore design-review disk-loss network-public "
+         "node-restart power-loss-other-servers power-loss-s\n"},
     };
     for (size_t i = 0; i < CS_LEN(rows); i++) {
         expect_is(formatted("rm -rf t d.json; @ init design d.json %s >o; "
@@ -36,15 +38,15 @@ Test(own_design, gets_the_tests_that_fit_its_architecture)
 Test(own_design, of_the_guide_gets_the_main_tests_first)
 {
     expect_has(DESIGN("--template guide") "@ init suite t --design d.json", 0,
-               "PASSED: The design passes all of them.\n\n"
+               "PASSED: 30 test cases\n\n"
                "  passed     node-restart.json\n  passed     disk-loss.json\n"
                "  passed     repeated-crashes.json\n  passed     configuration-change.json\n"
                "  passed     configuration-change-unpaused.json\n",
                "recorder-failover.json", "  clustersim test t --strict\n");
     expect_has("@ test t --strict --tag main", 0, "PASSED: 5 ");
-    expect_is("jq -c '.expect[0], (.expect[1] | del(.within))' t/repeated-crashes.json", 0,
-              "{\"group\":\"Management Server\",\"failovers\":{\"exactly\":2}}\n"
-              "{\"group\":\"Management Server\",\"is\":\"Failed\",\"after\":\"fault-6\"}\n");
+    expect_is("jq -c '(.expect[0] | del(.within)), .expect[1], .targets' t/failover-limit.json", 0,
+              "{\"group\":\"Management Server\",\"is\":\"Failed\",\"after\":\"refused-2\"}\n"
+              "{\"group\":\"Management Server\",\"failovers\":{\"exactly\":3}}\n\"none\"\n");
 }
 
 Test(own_design, one_test_is_the_same_as_in_the_suite)
@@ -65,7 +67,12 @@ Test(own_design, fails_without_golden_files_after_a_regression)
         const char *filter, *test;
     } rows[] = {
         {".Groups[0].FailoverThreshold = 0", "t/crash-sql-server\\|t/design-review"},
-        {".Groups[1].FailoverThreshold = 5", "t/repeated-crashes"},
+        {".Groups[1].FailoverThreshold = 5", "t/failover-limit"},
+        {".Groups[1].FailoverPeriod = 24", "t/failover-limit"},
+        {".Groups[1].FailoverPeriod = 5", "t/failover-limit"},
+        {"(.Groups[1].Resources[] | select(.Name | test(\"Event\"))).RestartAction = 1",
+         "t/second-crash-event-server"},
+        {".SqlServer.Databases[0].BackupInterval = \"7d\"", "t/database-restore"},
         {".Groups[1].Resources[2].RestartAction = 0", "t/crash-management-server"},
         {".XProtect.RegisteredServices[0].Url = \"http://N1.example.com:22331/\"",
          "t/node-restart"},
@@ -110,6 +117,39 @@ Test(own_design, fails_when_a_redundancy_is_removed)
     }
 }
 
+Test(own_design, rewards_a_mirror_and_a_higher_limit)
+{
+#define MAIN "@ test t --only disk-loss --only repeated-crashes --only '*unpaused' --only '*limit'"
+    expect_has(SUITE("--template guide --target 'Log in=storage 5m, software 5m, maintenance 1m'")
+                   MAIN,
+               1, "FAILED: 2 of 4 ", "t/disk-loss", "t/repeated-crashes");
+    expect_has(
+        "jq -c .actions t/repeated-crashes.json >crashes; @ init design d.json --force "
+        "--template guide --mirror --target 'Log in=storage 5m, software 5m' >o; " EDIT(
+            ".Groups[1].FailoverThreshold = 3") "@ init suite t --design d.json --force >o; " MAIN,
+        0, "PASSED: 4 ");
+    expect_status("jq -c .actions t/repeated-crashes.json | cmp - crashes", 0);
+}
+
+Test(own_design, has_the_procedure_that_is_recommended)
+{
+    expect_is(SUITE("--template xprotect") "for t in change change-unpaused; do @ run "
+                                           "t/configuration-$t.json --width 900 | grep -o -m1 "
+                                           "'obody can log in for 4 [0-9a-z ]*s'; "
+                                           "done | uniq -c | awk '{print $1}'",
+              0, "2\n");
+}
+
+Test(own_design, meets_a_target_for_lost_data_only_where_data_is_destroyed)
+{
+    expect_is(
+        SUITE("--template sql --target 'AppData=data loss 25h'") "for t in node-restart disk-loss "
+                                                                 "database-restore; do @ run "
+                                                                 "t/$t.json --require-targets >o "
+                                                                 "2>&1; echo $?; done",
+        0, "4\n4\n0\n");
+}
+
 Test(own_design, with_a_flaw_gets_no_test_that_approves_of_it)
 {
     expect_has(DESIGN("--template sql")
@@ -136,11 +176,9 @@ Test(own_design, is_refused_before_anything_is_written)
     expect_is("test ! -e t && mkdir t && @ init scenario t/witness.json >o && cp t/witness.json "
               "mine && rm t/*.schema.json",
               0, "");
-    expect_says("@ init suite t --design d.json", 2, "t/witness.json already exists; --force");
-    expect_is("cmp mine t/witness.json && ls t", 0, "witness.json\n");
     expect_says("cp d.json t/disk-loss.json; @ init suite t --design d.json --force", 2,
                 "t/disk-loss.json already exists, and is no test");
-    expect_has("rm t/disk-loss.json; @ init suite t --design d.json --force", 0, "Wrote 12 tests");
+    expect_is("cmp mine t/witness.json && ls t", 0, "disk-loss.json\nwitness.json\n");
 }
 
 Test(own_design, can_accept_a_finding_of_the_review)

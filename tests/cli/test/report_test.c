@@ -20,8 +20,8 @@ Test(suite_report, is_written_when_tests_fail_and_keeps_their_status)
 Test(suite_report, says_what_fails_what_to_do_and_what_that_gains)
 {
     expect_that(GUIDE "@ test t --short --report r.md >log; cat r.md",
-                .has = {"That takes longer in tests 2 and 3.",
-                        "Recording is interrupted in test 11.",
+                .has = {"That takes longer in tests 2, 3 and 6.",
+                        "Recording is interrupted in test 19.",
                         "All nodes depend on the failed part",
                         "Raise the failover limit of the Management Server from 2 to 6",
                         "In test 3, the downtime falls from ",
@@ -33,7 +33,7 @@ Test(suite_report, without_targets_it_counts_where_help_is_needed)
 {
     expect_that(DESIGN("--template sql") "@ test t --quiet --report r.md; echo status $?; cat r.md",
                 .has = {"status 0", "tests, the services do not return without help.",
-                        "Somebody has to repair or start something in test 2.",
+                        "Somebody has to repair or start something in tests 2, ",
                         "No target was set for the length of an outage."},
                 .lacks = {"Missed", "Recording"});
 }
@@ -44,7 +44,7 @@ Test(suite_report, gives_no_all_clear_for_what_was_not_tested)
                        "--target 'Log in=99.9%'") "@ test t --short --report r.md >log; cat r.md",
                 .has = {"Loss of a recording server without a standby", "**Missed**",
                         "A change with the Server Configurator was not tested.",
-                        "cannot judge the target for availability"},
+                        "**Log in: 99.9 %** | It is down for "},
                 .lacks = {"in all"});
 }
 
@@ -85,7 +85,7 @@ Test(suite_report, a_test_that_fails_for_another_reason_is_no_good_news)
                                          "\"1s\"/' t/node-restart.json; echo '{\"until\": 1}' "
                                          ">t/broken.json; @ test t --quiet --report r.md; "
                                          "echo status $?; cat r.md",
-                .has = {"status 2", "**1 of ", " tests did not end as expected.**",
+                .has = {"status 2", "**2 of ", " tests did not end as expected.**",
                         "The system did not behave as expected in test 1.", "Not as expected",
                         "One further test could not be run.",
                         "## Tests that could not be run\n\n- t/broken"});

@@ -164,8 +164,8 @@ Test(suites, of_two_files_with_one_name_are_two)
 
 Test(suites, have_a_schema)
 {
-    expect_is(
-        "@ schema suite | jq -e '.properties | keys == [\"$schema\",\"description\",\"matrix\","
-        "\"review\",\"scenarios\",\"seeds\",\"set\",\"tags\",\"title\"]'",
-        0, "true\n");
+    expect_is("@ schema suite | jq -e '.properties | keys == "
+              "[\"$schema\",\"description\",\"leftOut\",\"matrix\","
+              "\"review\",\"scenarios\",\"seeds\",\"set\",\"tags\",\"title\"]'",
+              0, "true\n");
 }

@@ -23,7 +23,7 @@ struct overview {
 static struct overview read_overview(struct cs_arena *arena, const char *text)
 {
     struct overview overview = {arena, text, {{{0}}}, 0};
-    const char *end = strstr(text, "## What we recommend");
+    const char *end = strstr(text, "## Targets after every single failure");
     for (const char *at = strstr(text, "\n| **"); at != NULL && at < end;
          at = strstr(at + 1, "\n| **")) {
         struct row *row = &overview.rows[overview.count++];
@@ -68,7 +68,7 @@ static const struct facts *facts_of(struct cs_arena *arena, const char *folder, 
     return facts_read(arena, file_text(arena, folder, "t.jsonl"));
 }
 
-/* Returns whether the test meets the target. */
+/* Returns whether the test misses the target. */
 static bool expect_true_row(const struct overview *overview, const struct row *row,
                             const struct facts *facts)
 {
@@ -86,14 +86,16 @@ static bool expect_true_row(const struct overview *overview, const struct row *r
                  stops_recording, "test %ld", number);
     cr_expect(!stops_recording || strstr(overview->text, "Recording continues in all") == NULL);
     const bool is_missed = begins(row->cells[4], "Missed");
-    cr_expect(is_missed || longest <= TARGET_MINUTES * CS_MINUTE, "test %ld", number);
+    const bool shows_limit = strstr(row->cells[1], " limit") != NULL;
+    cr_expect(is_missed || shows_limit || longest <= TARGET_MINUTES * CS_MINUTE, "test %ld",
+              number);
     cr_expect_eq(is_missed,
                  names_test(overview->text, "That takes longer in ", number) ||
                      names_test(overview->text, "That can take longer in ", number),
                  "test %ld", number);
     cr_expect(!is(row->cells[4], "Missed") || longest > TARGET_MINUTES * CS_MINUTE, "test %ld",
               number);
-    return begins(row->cells[4], "Met");
+    return is_missed;
 }
 
 static void expect_true_overview(const char *options)
@@ -108,14 +110,15 @@ static void expect_true_overview(const char *options)
     free(made);
     const struct overview all = read_overview(arena, file_text(arena, folder, "all.md"));
     cr_assert_gt(all.count, 8);
-    size_t met = 0, judged = 0;
+    size_t missed = 1; /* no design keeps this limit after every failure */
     for (size_t i = 0; i < all.count; i++) {
-        met += expect_true_row(&all, &all.rows[i], facts_of(arena, folder, all.rows[i].cells[1]));
-        judged += !begins(all.rows[i].cells[4], "No target");
+        missed += expect_true_row(&all, &all.rows[i],
+                                  facts_of(arena, folder, all.rows[i].cells[1]));
     }
-    const char *headline = met == judged
-                               ? formatted("meets its target in all %zu tests.", met)
-                               : formatted("meets its target in %zu of %zu tests.", met, judged);
+    const char *screen = strstr(file_text(arena, folder, "log"), " of ");
+    cr_assert_not_null(screen);
+    const char *headline = formatted("misses its target in %zu of %ld tests.", missed,
+                                     strtol(screen + strlen(" of "), NULL, 10));
     cr_expect(strstr(all.text, headline) != NULL, "%s", headline);
 
     /* Tests that share a page hide no longer outage, and change no count. */

@@ -99,6 +99,14 @@ function designHasOneVerdict(sample, expect) {
         const assessed = worstOf(/** @type {Json[]} */ (assessment.before.givenTargets).map(it => it.result));
         expect(inYears === assessed, `campaign says ${inYears}, and assess ${assessed}`,
             campaign, assessment);
+        sample.design.program.write(`review-${kind}.json`, { review: design.file });
+        const review = sample.design.program.text(
+            ['test', `review-${kind}.json`, '--only', '*:*', '--tap', '-', ...ONE_THREAD]);
+        const reviewed = ['met', 'missed', '', '', 'undecided'][review.exitStatus];
+        // The review adds years while a verdict is open, and this assessment has a fixed number.
+        const isComparable = kind === 'outage' ? assessed !== 'not tested' : assessed !== 'undecided';
+        expect(!isComparable || reviewed === assessed, `the review says ${reviewed}, and assess ${assessed}`,
+            review, assessment);
         if (kind === 'outage') {
             const weakPoints = design.weakPoints();
             const alone = worstOf([weakPoints.summary.verdict]);

@@ -1,12 +1,17 @@
-// Tests the suites that `init suite` writes: they catch regressions, and raise no false alarm. See USAGE.
+// Tests the suites that `init suite` writes: they catch regressions, raise no false alarm, and never
+// pass a design that has outgrown them. See USAGE.
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { chooseOptions, initArguments } from '../generator.mjs';
+import { isXProtect } from '../options.mjs';
 import { Program } from '../program.mjs';
 import { Random } from '../random.mjs';
+import {
+    reworded, withNearTarget, withOtherParts, withRenamedServer, withUnprotectedRecorders,
+} from './edits.mjs';
 import { mutated, mutationsOf, nameOf } from './mutants.mjs';
 
 /** @import { Json } from '../program.mjs' */
@@ -16,7 +21,7 @@ const USAGE = `Usage: node tests/conclusions/suites/main.mjs [options]
   --program FILE   the program to test (default: build/clustersim)
   --seed N         chooses the changes, and the first generated design (default: 1)
   --changes N      changes to try on each of four sound designs (default: 40; 9999 tries all)
-  --designs N      generated designs without warnings that must pass (default: 5)
+  --designs N      generated designs without warnings, which must pass, and are then edited (default: 5)
 The files of a design with a violation are kept in a temporary folder.
 Exit status: 0 all hold, 1 a violation, 2 invalid options`;
 
@@ -153,10 +158,44 @@ function catchesRegressions(program, name, { seed, changes }) {
         }
     }
     program.write(FILE, sound);
-    if (regressions === 0 && changes > 0) {
+    if (regressions === 0) {
         violations.push('no change was a regression, so nothing was tested');
     }
     return end(program, `${name}: ${regressions} of ${mutations.length} changes are regressions`, violations);
+}
+
+/**
+ * Never stale: after an edit, the old suite passes only if a fresh one does. One verdict: it passes
+ * only if assess finds the targets met. Returns the violations.
+ * @param {Program} program with a design that passes its suite
+ * @param {Options} options
+ * @param {Random} random
+ */
+function violationsAfterEdits(program, options, random) {
+    const sound = program.read(FILE);
+    const passes = () => run(program, 'test', 'tests', '--strict').status === 0;
+    const edits = {
+        'other parts': withOtherParts(program, options, random),
+        'a new recording server': isXProtect(options) && withUnprotectedRecorders(program, options),
+        'a renamed server': withRenamedServer(sound, random),
+        'a new target': withNearTarget(program, sound, options, random),
+    };
+    program.write(FILE, reworded(sound));
+    const violations = passes() ? [] : ['harmless edits fail the suite'];
+    for (const [name, design] of Object.entries(edits).filter(([, it]) => it)) {
+        const folder = name.replaceAll(' ', '-');
+        program.write(`${folder}.json`, design);
+        program.write(FILE, design);
+        const isGreen = passes();
+        if (isGreen && run(program, 'init', 'suite', folder, '--design', FILE).status !== 0) {
+            violations.push(`after ${name}, the old suite passes, but a fresh one fails`);
+        }
+        if (isGreen && name === 'a new target' &&
+            run(program, 'assess', FILE, '--quiet', '--forbid', 'architecture').status !== 0) {
+            violations.push('the suite passes, but assess does not find the target met');
+        }
+    }
+    return violations;
 }
 
 /** @param {ReturnType<typeof readOptions>} settings */
@@ -173,7 +212,8 @@ function raisesNoFalseAlarm({ path, seed: first, designs }) {
             run(program, 'test', 'tests', '--strict', '--seeds', '100', '--quiet')];
         const alarm = results.find(result => result.status !== 0);
         holds = end(program, `${seed}: ${initArguments(options, []).join(' ')}`,
-            alarm ? [alarm.stdout + alarm.stderr] : []) && holds;
+            alarm ? [alarm.stdout + alarm.stderr] : violationsAfterEdits(program, options, new Random(seed))) &&
+            holds;
         done++;
     }
     return holds;
@@ -181,7 +221,7 @@ function raisesNoFalseAlarm({ path, seed: first, designs }) {
 
 /** @param {ReturnType<typeof readOptions>} settings */
 const testAll = settings => [
-    ...Object.entries(SOUND)
+    ...Object.entries(settings.changes > 0 ? SOUND : {})
         .map(([name, options]) => catchesRegressions(begin(settings.path, options), name, settings)),
     raisesNoFalseAlarm(settings),
 ].every(Boolean);

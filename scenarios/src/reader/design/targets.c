@@ -130,6 +130,11 @@ static bool replace(cs_time *own, cs_time limit, bool yields)
     return replaces;
 }
 
+static void accept(const char **own, const char *reason, bool yields)
+{
+    *own = reason != NULL && !(yields && *own != NULL) ? reason : *own;
+}
+
 /* Later targets for the same subject replace earlier ones, each member apart: those of a scenario
  * stand after those of its design. A target for all recording servers yields to that for one. */
 static void set_target(struct reading *reading, const cJSON *item, const char *type,
@@ -159,12 +164,15 @@ static void set_target(struct reading *reading, const cJSON *item, const char *t
     const bool sets_loss = replace(&own->data_loss, target->data_loss, yields);
     const bool sets_outage = replace(&own->longest_outage, target->longest_outage, yields);
     (void)replace(&own->availability, target->availability, yields);
+    accept(&own->accepted.data_loss, target->accepted.data_loss, yields);
+    accept(&own->accepted.availability, target->accepted.availability, yields);
     own->loss_after = sets_loss ? target->loss_after : own->loss_after;
     own->loss_after_wire = own->loss_after == 0
                                ? NULL
                                : cs_failure_types_wire(reading->reader->arena, own->loss_after);
     for (int i = 0; i < CS_AFTER_TYPES; i++) {
         const bool sets_type = replace(&own->after[i], target->after[i], yields);
+        accept(&own->accepted.outage[i], target->accepted.outage[i], yields);
         if (i == CS_AFTER_OTHER ? sets_outage || sets_loss : sets_type) {
             struct cs_place given = cs_json_place(reading->reader->json, item);
             own->given[i].file = given.file == NULL ? NULL : cs_keep(reading->reader, given.file);
@@ -401,6 +409,70 @@ static bool read_member(struct cs_reader *reader, const cJSON *item, const char 
                : read_loss_after(reader, item, member, &target->loss_after);
 }
 
+/* Where the reason goes for which a miss of the member's limit is accepted. NULL: the target has no
+ * such limit. */
+static const char **reason_of(struct cs_service_target *target, const char *member)
+{
+    for (enum cs_failure_type type = 0; type < CS_AFTER_TYPES; type++) {
+        const char *own = type == CS_AFTER_OTHER ? "LongestOutage" : cs_failure_types[type].member;
+        if (strcmp(member, own) == 0 && cs_outage_limit(target, type) > 0) {
+            return &target->accepted.outage[type];
+        }
+    }
+    return strcmp(member, "DataLoss") == 0 && target->data_loss > 0 ? &target->accepted.data_loss
+           : strcmp(member, "Availability") == 0 && target->availability > 0
+               ? &target->accepted.availability
+               : NULL;
+}
+
+static bool read_accepted(struct cs_reader *reader, const cJSON *object,
+                          struct cs_service_target *target)
+{
+    bool good = cs_is_object(reader, object, "types of failure with a reason for each") &&
+                cs_check_members(reader, object, "\"Accepted\"", cs_target_members,
+                                 CS_TARGET_MEMBERS);
+    for (const cJSON *item = good ? object->child : NULL; item != NULL; item = item->next) {
+        const char **reason = reason_of(target, item->string);
+        if (reason == NULL) {
+            cs_error_at_key(reader, item, "The target has no limit for %s. Remove this entry.",
+                            cs_quoted(reader, item->string));
+            good = false;
+        } else if (!cs_read_text(reader, item, "the reason, as text in quotes", reason)) {
+            good = false;
+        } else if ((*reason)[strspn(*reason, " ")] == '\0') {
+            cs_error(reader, item, "The reason is empty. Say why this miss is acceptable.");
+            good = false;
+        }
+    }
+    return good;
+}
+
+/* An accepted type of failure gets the limit that applies to it as one of its own. So do the fault
+ * domains that would follow it, whose misses nobody has accepted. */
+static void set_accepted_apart(const struct cs_design *design, struct cs_service_target *target)
+{
+    static const struct {
+        enum cs_failure_type type;
+        enum cs_domain_type domain;
+    } followers[] = {{CS_AFTER_HOST, CS_DOMAIN_HOST},
+                     {CS_AFTER_ROOM, CS_DOMAIN_ROOM},
+                     {CS_AFTER_RACK, CS_DOMAIN_RACK}};
+    const struct cs_service_target given = *target;
+    for (enum cs_failure_type type = CS_AFTER_OTHER + 1; type < CS_AFTER_TYPES; type++) {
+        if (given.accepted.outage[type] != NULL) {
+            target->after[type] = cs_outage_limit(&given, type);
+        }
+    }
+    for (size_t i = 0; i < CS_LEN(followers); i++) {
+        const enum cs_failure_type type = followers[i].type;
+        const enum cs_failure_type followed = cs_outage_limit_type(target, type);
+        if (followed != CS_AFTER_OTHER && given.accepted.outage[followed] != NULL &&
+            cs_count_domains(design, followers[i].domain) > 0) {
+            target->after[type] = cs_outage_limit(&given, type);
+        }
+    }
+}
+
 static bool read_target(struct cs_reader *reader, const cJSON *item,
                         struct cs_service_target *target)
 {
@@ -410,7 +482,9 @@ static bool read_target(struct cs_reader *reader, const cJSON *item,
     if (!cJSON_IsObject(item)) { /* "5m" alone is the usual target */
         return read_limit(reader, item, &target->longest_outage);
     }
-    bool good = cs_check_members(reader, item, "a target", cs_target_members, CS_TARGET_MEMBERS);
+    const char *allowed[CS_TARGET_MEMBERS + 1] = {[CS_TARGET_MEMBERS] = "Accepted"};
+    memcpy(allowed, cs_target_members, sizeof cs_target_members);
+    bool good = cs_check_members(reader, item, "a target", allowed, CS_LEN(allowed));
     bool any = false;
     for (size_t i = 0; i < CS_TARGET_MEMBERS; i++) {
         if (cs_json_member(item, cs_target_members[i]) != NULL) {
@@ -421,7 +495,8 @@ static bool read_target(struct cs_reader *reader, const cJSON *item,
     if (!any && good) {
         cs_missing(reader, item, "LongestOutage", "the longest outage that is acceptable, \"5m\"");
     }
-    return any && good;
+    const cJSON *accepted = cs_json_member(item, "Accepted");
+    return any && good && (accepted == NULL || read_accepted(reader, accepted, target));
 }
 
 const char *cs_target_member_of(const char *text)
@@ -606,6 +681,9 @@ void cs_design_read_targets(struct cs_reader *reader, const cJSON *root, struct 
         if (read_target(reader, item, &target)) {
             apply(&reading, item, &target);
         }
+    }
+    for (int i = 0; i < reading.count; i++) {
+        set_accepted_apart(design, &reading.list[i]);
     }
     design->targets = reading.list;
     design->n_targets = reading.count;
