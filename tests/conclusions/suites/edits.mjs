@@ -105,7 +105,8 @@ export function withNearTarget(program, design, options, random) {
     }
     program.write('probe.json', { ...design, Targets: { [subject]: '1s' } });
     if (kind === 'year') {
-        const downtime = program.json(['campaign', 'probe.json', '--years', '100']).subjects[0].downtimeYear_us;
+        const { subjects } = program.json(['campaign', 'probe.json', '--years', '100']);
+        const downtime = subjects[0].downtimeYear_us;
         const Availability = Number((100 - 100 * factor * downtime.value / YEAR_US).toFixed(4));
         return { ...design, Targets: { [subject]: { Availability } } };
     }

@@ -211,9 +211,9 @@ function raisesNoFalseAlarm({ path, seed: first, designs }) {
         const results = [run(program, 'init', 'suite', 'tests', '--design', FILE),
             run(program, 'test', 'tests', '--strict', '--seeds', '100', '--quiet')];
         const alarm = results.find(result => result.status !== 0);
-        holds = end(program, `${seed}: ${initArguments(options, []).join(' ')}`,
-            alarm ? [alarm.stdout + alarm.stderr] : violationsAfterEdits(program, options, new Random(seed))) &&
-            holds;
+        const violations = alarm ? [alarm.stdout + alarm.stderr]
+            : violationsAfterEdits(program, options, new Random(seed));
+        holds = end(program, `${seed}: ${initArguments(options, []).join(' ')}`, violations) && holds;
         done++;
     }
     return holds;
