@@ -45,7 +45,7 @@ cmake --install "$build" --prefix "$place/usr" >"$place/log" 2>&1 || fail "$(cat
     [ ! -e "$build/clustersim-mpi.so" ] || echo lib/clustersim/clustersim-mpi.so # if Open MPI is there
     echo share/bash-completion/completions/clustersim
     [ ! -e "$build/clustersim.html" ] || echo share/clustersim/clustersim.html # if it was built
-    find docs -type f | sed 's|^|share/clustersim/|'
+    find docs CHANGELOG.md -type f | sed 's|^|share/clustersim/|'
     find scenarios -name '*.json' -o -name '*.story' -o -name README.md | sed 's|^|share/clustersim/|'
     echo share/doc/clustersim/copyright
     echo share/man/man1/clustersim.1

@@ -48,7 +48,7 @@ windows() {
 
 windows test 'scenarios' --require-golden --quiet | tee out
 grep -q '^PASSED: [0-9]* test cases' out || fail "the scenarios fail"
-windows test 'scenarios\xp-*.json' --junit 'Berichte für Kunden\junit.xml' --quiet >out
+windows test 'scenarios\xprotect\xp-*.json' --junit 'Berichte für Kunden\junit.xml' --quiet >out
 grep -q '^PASSED: [0-9]* test cases' out || fail "a pattern is not expanded: $(cat out)"
 [ -s 'Berichte für Kunden/junit.xml' ] || fail "no JUnit file"
 

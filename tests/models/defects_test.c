@@ -2,6 +2,7 @@
 #include <criterion/criterion.h>
 
 #include "models/actions/actions.h"
+#include "models/actions/conditions.h"
 #include "models/declare.h"
 #include "models/world.h"
 #include "models/xprotect/clients.h"
@@ -44,6 +45,20 @@ static const struct cs_scenario *scenario_of(const char *design, const char *cha
 static const struct cs_trace *run(const char *design, const char *changes, const char *actions)
 {
     return cs_test_run(arena, scenario_of(design, changes, actions), NULL);
+}
+
+/* The world of that scenario, six minutes after its start. */
+static struct cs_world *world_after(const char *design, const char *changes, const char *actions)
+{
+    cs_models_prepare();
+    struct cs_world *w = cs_world_new(arena, scenario_of(design, changes, actions));
+    w->horizon = w->scenario->until;
+    cs_world_reset(w, 1, 0);
+    cs_declare_scenario(w, 1, NULL);
+    cs_declare_states(w);
+    cs_actions_place(w);
+    cs_test_go_on(w, 6 * CS_MINUTE);
+    return w;
 }
 
 /* The first record of this kind that says so; NULL. */
@@ -90,6 +105,9 @@ Test(defects, a_resource_that_serves_nobody_stays_online_and_does_no_work, .init
     cr_assert_not_null(work);
     cr_expect_str_eq(work->to, "not working");
     cr_expect_str_eq(cs_test_last_state(trace, "resource/App Service"), "Online");
+    cr_expect_eq(cs_count_working(world_after("three-nodes", "", DO("1m", "BlockService", APP))),
+                 cs_count_working(world_after("three-nodes", "", DO("9m", "BlockService", APP))) -
+                     1);
 }
 
 Test(defects, nobody_can_log_in_if_the_management_server_or_its_iis_serves_nobody, .init = begin,
@@ -105,6 +123,14 @@ Test(defects, nobody_can_log_in_if_the_management_server_or_its_iis_serves_nobod
         cr_expect_str_eq(cs_test_at(trace, "client/Log in", 2 * CS_MINUTE), "not working");
         cr_expect_str_eq(cs_test_last_state(trace, copies[i]), "Waiting");
     }
+}
+
+Test(defects, nobody_can_log_in_if_a_standalone_sql_server_serves_nobody, .init = begin,
+     .fini = end)
+{
+    const struct cs_trace *trace = run("virtual-server", "",
+                                       DO("1m", "BlockService", COMPUTER("SERVER")));
+    cr_expect_str_eq(cs_test_at(trace, "client/Log in", 2 * CS_MINUTE), "not working");
 }
 
 Test(defects, monitoring_ends_a_service_only_while_it_serves_nobody, .init = begin, .fini = end)
@@ -146,21 +172,49 @@ Test(defects, a_component_that_serves_nobody_is_reported_so, .init = begin, .fin
 {
     static const char *const names[] = {"API Gateway", "Log Server", "Management Server"};
     static const enum cs_component_id types[] = {CS_C_API_GATEWAY, CS_C_LOG_SERVER};
-    cs_models_prepare();
     for (size_t i = 0; i < CS_LEN(names); i++) {
         const char *actions = cs_arena_printf(arena, DO("5m", "BlockService", COMPONENT("%s")),
                                               names[i]);
-        struct cs_world *w = cs_world_new(arena, scenario_of("xprotect", "", actions));
-        w->horizon = w->scenario->until;
-        cs_world_reset(w, 1, 0);
-        cs_declare_scenario(w, 1, NULL);
-        cs_declare_states(w);
-        cs_actions_place(w);
-        cs_test_go_on(w, 6 * CS_MINUTE);
+        const struct cs_world *w = world_after("xprotect", "", actions);
         for (size_t k = 0; k < CS_LEN(types); k++) {
             const bool serves = i < CS_LEN(types) ? k != i : types[k] == CS_C_LOG_SERVER;
             cr_expect_eq(cs_component_serves(w, cs_component_of_type(w, types[k])), serves,
                          "%s, with %s blocked", names[k], names[i]);
         }
+    }
+}
+
+Test(defects, video_is_missing_only_from_the_recording_server_that_serves_nobody, .init = begin,
+     .fini = end)
+{
+#define MANAGER ",'ManagementServer':'MILESTONE'"
+    static const char *const changes =
+        "'XProtect.RegisteredServices':[],'XProtect.Components':["
+        "{'Component':'Recording Server','Name':'R0','Computer':'REC1'" MANAGER "},"
+        "{'Component':'Recording Server','Name':'R1','Computer':'REC2'" MANAGER "},"
+        "{'Component':'Management Server','Resource':'Milestone XProtect Management Server',"
+        "'Database':'Surveillance'},"
+        "{'Component':'IIS','Nodes':['Cluster1','Cluster2']},"
+        "{'Component':'Identity Provider','Nodes':['Cluster1','Cluster2'],"
+        "'Database':'Surveillance_IDP'},"
+        "{'Component':'Smart Client','Computer':'OPS1'" MANAGER "}]";
+    static const struct {
+        const char *actions;
+        bool lacks[2];
+    } rows[] = {
+        {DO("9m", "BlockService", COMPONENT("R0")), {false, false}},
+        {DO("1m", "BlockService", COMPONENT("R0")), {true, false}},
+        {DO("1m", "BlockService", COMPONENT("R1")), {false, true}},
+    };
+    for (size_t i = 0; i < CS_LEN(rows); i++) {
+        const struct cs_world *w = world_after("xprotect", changes, rows[i].actions);
+        int video = 0;
+        while (w->clients[video].type != CS_CLIENT_VIDEO) {
+            video++;
+        }
+        const bool *lacks = rows[i].lacks;
+        cr_expect_eq(cs_cameras_lack_video(w, video, 0), lacks[0], "row %zu", i);
+        cr_expect_eq(cs_cameras_lack_video(w, video, 1), lacks[1], "row %zu", i);
+        cr_expect_eq(cs_cameras_lack_video(w, video, CS_NONE), lacks[0] || lacks[1], "row %zu", i);
     }
 }

@@ -2,6 +2,7 @@
  * condition alone, each threshold from both sides. */
 #include "models/cluster/health.h"
 #include "models/cluster/network.h"
+#include "models/cluster/paths.h"
 #include "models/cluster/resource.h"
 #include "models/cluster/route.h"
 #include "models/cluster/storage.h"
@@ -644,5 +645,25 @@ Test(pure, a_route_leads_both_ways)
 {
     begin("two-subnets", "\"Networks[Public B].RoutedTo\": []");
     (void)route_of(0, 1, true);
+    end();
+}
+
+Test(pure, fibre_channel_holds_requests_only_until_mpio_removes_the_disk)
+{
+    begin("three-nodes", "\"Storage.Controllers\": [\"A\", \"B\"], \"Cluster.PDORemovePeriod\": 33");
+    cr_expect_eq(cs_requests_held(w), 33 * CS_SECOND);
+    end();
+}
+
+Test(pure, the_network_of_a_machine_is_its_first_with_that_role)
+{
+    enum : uint8_t { PUBLIC, HEARTBEAT, ISCSI, COMPUTER = 2 };
+    begin("xprotect", "");
+    cr_expect_eq(cs_machine_network(w->design, 0, 3), PUBLIC);
+    cr_expect_eq(cs_machine_network(w->design, 0, 1), HEARTBEAT);
+    cr_expect_eq(cs_machine_network(w->design, 0, 0), ISCSI);
+    cr_expect_eq(cs_machine_network(w->design, 0, 2), CS_NONE);
+    cr_expect_eq(cs_machine_network(w->design, COMPUTER, 3), PUBLIC);
+    cr_expect_eq(cs_machine_network(w->design, COMPUTER, 1), CS_NONE);
     end();
 }
