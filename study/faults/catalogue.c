@@ -227,6 +227,15 @@ static void add_common_causes(const struct maker *m, const struct cs_hazard *def
     }
 }
 
+/* Whether the machine is the secondary of a pair, and mirrors the database from its primary. */
+static bool has_mirrored_copy(const struct cs_design *design, int machine, int database)
+{
+    return machine >= design->n_nodes &&
+           cs_pair_node_on(design, machine - design->n_nodes) == CS_SECONDARY &&
+           cs_holds_database(design, design->n_nodes + design->pair.computers[CS_PRIMARY],
+                             database);
+}
+
 /* The same verb for each database on the machine's own volume that `taken` doesn't have yet. */
 static struct cs_operation for_databases(const struct maker *m, enum cs_verb_id verb, int machine,
                                          const bool *taken)
@@ -234,7 +243,8 @@ static struct cs_operation for_databases(const struct maker *m, enum cs_verb_id 
     struct cs_action_spec *steps = nullptr;
     size_t count = 0;
     for (int d = 0; d < m->design->sql.n_databases; d++) {
-        if (!taken[d] && cs_holds_database(m->design, machine, d)) {
+        if (!taken[d] && cs_holds_database(m->design, machine, d) &&
+            !has_mirrored_copy(m->design, machine, d)) {
             steps = count > 0 ? steps
                               : CS_NEW_ARRAY(m->arena, struct cs_action_spec,
                                              (size_t)m->design->sql.n_databases);
@@ -247,7 +257,7 @@ static struct cs_operation for_databases(const struct maker *m, enum cs_verb_id 
 }
 
 /* On a server's full volume, no log can grow. Replicas and mirrored copies have the same data and
- * fill up together, so only the first of their servers has this failure. */
+ * fill up together, so only the first replica or the primary of a pair has this failure. */
 static void add_full_volumes(const struct maker *m)
 {
     const struct cs_design *design = m->design;
