@@ -650,7 +650,8 @@ Test(pure, a_route_leads_both_ways)
 
 Test(pure, fibre_channel_holds_requests_only_until_mpio_removes_the_disk)
 {
-    begin("three-nodes", "\"Storage.Controllers\": [\"A\", \"B\"], \"Cluster.PDORemovePeriod\": 33");
+    begin("three-nodes",
+          "\"Storage.Controllers\": [\"A\", \"B\"], \"Cluster.PDORemovePeriod\": 33");
     cr_expect_eq(cs_requests_held(w), 33 * CS_SECOND);
     end();
 }
