@@ -121,10 +121,15 @@ static void compare_verdicts(const struct cs_judgement *before, const struct cs_
     for (size_t i = 0; !worse && i < before->expectation_count; i++) {
         const struct cs_expect_verdict *was = &before->expectations[i];
         const struct cs_expect_verdict *is = counterpart(after, was, &next);
-        bool passes = is != NULL && is->verdict == CS_VERDICT_PASS;
-        worse = was->of_run == CS_VERDICT_PASS && !passes && is_limit(was);
-        if (worse && trial->candidate->remedy == CS_R_RUNBOOK && was->is_target &&
-            !cs_is_outage_target(was)) {
+        /* A run that endangers no data does not test a target for data loss, and misses none. */
+        const bool is_of_data = was->is_target && !cs_is_outage_target(was);
+        const bool passes = is != NULL && (is->verdict == CS_VERDICT_PASS ||
+                                           (is_of_data && is->verdict == CS_VERDICT_NOT_EXERCISED));
+        const bool fails = is != NULL && is->verdict == CS_VERDICT_FAIL;
+        worse = is_limit(was) &&
+                (was->of_run == CS_VERDICT_PASS ? !passes
+                                                : was->of_run != CS_VERDICT_FAIL && fails);
+        if (worse && trial->candidate->remedy == CS_R_RUNBOOK && is_of_data) {
             trial->trades_data = true;
             worse = false;
         }
