@@ -64,6 +64,7 @@ static void add(struct cs_expects *expects, const struct cs_record *record,
     it->counting = record->from == NULL;
     it->verdict = &expects->verdicts[expects->count];
     cs_expect_read_event(it);
+    expects->has_events |= it->form >= EVENT_EXACTLY && it->form <= EVENT_AT_MOST;
     it->verdict->expect = record;
     it->verdict->is_target = it->form == TARGET_OUTAGE || it->form == TARGET_LOSS;
     it->verdict->id = record->rule == NULL ? "" : record->rule;
@@ -97,6 +98,21 @@ void cs_expects_spare_texts(struct cs_expects *expects)
     expects->spares_texts = true;
 }
 
+void cs_expects_keep_awake(struct cs_expects *expects)
+{
+    expects->is_sleepless = true;
+}
+
+bool cs_expects_name_rule(const struct cs_expects *expects, size_t rule)
+{
+    for (size_t i = 0; i < expects->count; i++) {
+        if (expects->all[i].rule == (int)rule) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A target for the longest outage; or for data that nobody stores during one, such as footage. */
 static bool is_of_outages(const struct cs_expect *it)
 {
@@ -126,6 +142,7 @@ static void get_ready(struct cs_expects *expects)
     }
     expects->room = resources + 1;
     expects->meant_ready = true;
+    expects->awake = expects->is_sleepless ? NULL : cs_awake_new(expects);
 }
 
 /* For resources that are declared after something has happened. */
@@ -327,6 +344,7 @@ static void see_blocker(struct cs_expects *expects, const struct cs_record *reco
     for (int64_t at = cs_map_find(expects->by_subject, record->subject, -1); at >= 0;
          at = expects->all[at].next) {
         add_blocker(expects->world, &expects->all[at].blockers, record);
+        cs_awake_add(expects, &expects->all[at]);
     }
     if (expects->recorders != nullptr) {
         const struct cs_ow_ref who = cs_told_find(expects->world, record->subject);
@@ -351,7 +369,7 @@ static void settle_state(struct cs_expects *expects, struct cs_expect *it, cs_ti
     }
 }
 
-static void settle_one(struct cs_expects *expects, struct cs_expect *it, cs_time next)
+void cs_expect_settle(struct cs_expects *expects, struct cs_expect *it, cs_time next)
 {
     cs_time now = expects->world->now;
     if (it->form == WITHIN && it->counting) {
@@ -402,8 +420,11 @@ void cs_expects_settle(struct cs_expects *expects, cs_time next)
     if (!expects->meant_ready) {
         get_ready(expects);
     }
-    for (size_t i = 0; i < expects->count; i++) {
-        settle_one(expects, &expects->all[i], next);
+    if (expects->awake != NULL) {
+        cs_awake_settle(expects, next);
+    }
+    for (size_t i = 0; expects->awake == NULL && i < expects->count; i++) {
+        cs_expect_settle(expects, &expects->all[i], next);
     }
     expects->database_seq = 0;
     expects->failed_types = 0;
@@ -506,6 +527,12 @@ void cs_expects_see(struct cs_expects *expects, const struct cs_record *record)
     } else if (expects->meant_ready && record->kind == CS_KIND_DECLARE) {
         make_room(expects);
     }
+    if (record->kind == CS_KIND_DECLARE || record->kind == CS_KIND_LINK) {
+        expects->awake = NULL; /* roles may have other resources than at the start */
+    }
+    if (expects->awake != NULL) {
+        cs_awake_see(expects, record);
+    }
     cs_expect_see_cameras(expects, record);
     bool client = expects->world->subject.type == CS_OW_CLIENT &&
                   !cs_told_reworded(expects->world, record);
@@ -527,7 +554,7 @@ void cs_expects_see(struct cs_expects *expects, const struct cs_record *record)
         see_action(expects, record);
     } else if (record->kind == CS_KIND_FAULT && record->from == NULL && expects->count > 0) {
         expects->failed_types |= 1U << cs_told_failure_type(expects->world, record->seq);
-    } else if (record->kind == CS_KIND_EVENT) {
+    } else if (record->kind == CS_KIND_EVENT && expects->has_events) {
         for (size_t i = 0; i < expects->count; i++) {
             cs_expect_see_event(expects, &expects->all[i], record);
         }
@@ -613,8 +640,7 @@ static void finish_target(struct cs_expects *expects, struct cs_expect *it)
         }
         open |= it->verdict->is_ongoing;
         it->verdict->is_explained = it->verdict->is_explained || it->is_overlap_unknown;
-    } else if (it->loss_after == 0 ||
-               limits_any(expects, it, cs_told_failure_types(expects->world))) {
+    } else if (it->loss_after == 0 || limits_any(expects, it, expects->happened.failure_types)) {
         /* A restore or forced failover doesn't say which of the run's failures it follows. */
         it->lost = cs_told_lost_data(expects->world, target->object, false);
         it->longest = it->lost.everything ? CS_TIME_MAX : it->lost.most;
@@ -715,6 +741,9 @@ void cs_expects_finish(struct cs_expects *expects, struct cs_judgement *judgemen
 {
     judgement->expectations = expects->verdicts;
     judgement->expectation_count = expects->count;
+    if (expects->count > 0) {
+        expects->happened = cs_expect_happened(expects->world);
+    }
     for (struct cs_expect *it = expects->all; it < expects->all + expects->count; it++) {
         finish_one(expects, it, judgement);
         bool spared = expects->spares_texts && it->verdict->verdict == CS_VERDICT_PASS;

@@ -13,6 +13,12 @@ struct cs_expects *cs_expects_new(struct cs_observed *world, const struct cs_jud
 /* Leaves the text `expected` of those that are met empty. */
 void cs_expects_spare_texts(struct cs_expects *expects);
 
+/* Looks at each expectation after each instant, also if no record concerns it. */
+void cs_expects_keep_awake(struct cs_expects *expects);
+
+/* Whether an expectation is about the verdict of the rule with this number. */
+bool cs_expects_name_rule(const struct cs_expects *expects, size_t rule);
+
 /* Sees a record after the world has. */
 void cs_expects_see(struct cs_expects *expects, const struct cs_record *record);
 

@@ -113,6 +113,14 @@ struct cs_expect {
     int next; /* the next expectation about the same subject */
 };
 
+/* What the whole run had, as the verdicts on all its targets need it. */
+struct cs_happened {
+    unsigned failure_types; /* 1 << t for each */
+    bool misuses_configurator;
+    const struct cs_record **missed; /* actions that did not take place */
+    size_t n_missed;
+};
+
 struct cs_expects {
     struct cs_observed *world;
     struct cs_expect *all;
@@ -128,6 +136,10 @@ struct cs_expects {
     bool storage_stops_video; /* ShutdownOnStorageFailure */
     bool meant_ready;
     bool spares_texts;
+    struct cs_awake *awake; /* NULL: each expectation is looked at after each instant */
+    bool is_sleepless;      /* `awake` stays NULL */
+    bool has_events;        /* some expectation counts events */
+    struct cs_happened happened;
     uint64_t last_seq;
     unsigned failed_types; /* 1 << t for the type of each fault of this instant */
     uint64_t database_seq; /* the last record of this instant that may have stopped a database */
@@ -137,6 +149,23 @@ struct cs_expects {
 
 void cs_expect_decide(struct cs_expects *expects, struct cs_expect *it, bool kept, uint64_t seq,
                       cs_time t_us, const char *actual);
+
+/* The instant is over for one expectation; `next` as in cs_expects_settle. */
+void cs_expect_settle(struct cs_expects *expects, struct cs_expect *it, cs_time next);
+
+/* Whether that does nothing, because only the end of the run decides it. */
+static inline bool cs_expect_is_of_end(const struct cs_expect *it)
+{
+    return it->form == AT_END || it->form == VERDICT || it->form == PROPERTY ||
+           it->form >= FAILOVERS_EXACTLY;
+}
+
+/* The expectations that an instant can affect: begins with all of them; adds one; adds those that
+ * a record concerns; and settles them. The subjects of the expectations must be known. */
+struct cs_awake *cs_awake_new(const struct cs_expects *expects);
+void cs_awake_add(struct cs_expects *expects, const struct cs_expect *it);
+void cs_awake_see(struct cs_expects *expects, const struct cs_record *record);
+void cs_awake_settle(struct cs_expects *expects, cs_time next);
 
 /* Until when the state is expected; CS_NEVER: for the whole run. */
 static inline cs_time cs_expect_deadline(const struct cs_expect *it)
@@ -224,6 +253,9 @@ bool cs_expect_limits(const struct cs_expects *expects, const struct cs_expect *
 
 /* What the cluster has not noticed of the subject's node: " (no power since 00:10:00)"; else "". */
 const char *cs_expect_unnoticed(const struct cs_expects *expects, const struct cs_expect *it);
+
+/* Sums up the finished run. The result is the world's arena's. */
+struct cs_happened cs_expect_happened(const struct cs_observed *world);
 
 /* Takes back a pass that proves nothing, or adds a warning to it. The run is over. */
 void cs_expect_review(const struct cs_expects *expects, struct cs_expect *it);

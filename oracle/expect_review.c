@@ -11,7 +11,7 @@
 static bool had_failure(const struct cs_expects *expects, const struct cs_expect *it)
 {
     bool had = it->longest > 0;
-    unsigned types = had ? 0 : cs_told_failure_types(expects->world);
+    const unsigned types = expects->happened.failure_types;
     for (int type = 0; type < CS_AFTER_TYPES; type++) {
         had = had || ((types >> type & 1) != 0 &&
                       cs_expect_limits(expects, it, (enum cs_failure_type)type));
@@ -30,17 +30,15 @@ static bool is_missed_action(const struct cs_record *record)
 /* The first action that did not take place and may have counted for the target; NULL: none. */
 static const char *missing_action(const struct cs_expects *expects, const struct cs_expect *it)
 {
-    const struct cs_trace *trace = expects->world->trace;
-    for (size_t i = 0; i < trace->count; i++) {
-        const struct cs_record *record = &trace->records[i];
+    for (size_t i = 0; i < expects->happened.n_missed; i++) {
+        const struct cs_record *record = expects->happened.missed[i];
         if (is_missed_action(record)) {
             return cs_arena_printf(expects->world->arena, "action %s", cs_ow_name(record->subject));
         }
-        if (cs_is_left_out_fault(record) &&
-            (cs_expect_limits(expects, it,
-                              cs_told_action_type(expects->world, record->to, record)) ||
-             (strcmp(record->to, "PowerLoss") == 0 &&
-              cs_expect_limits(expects, it, CS_AFTER_SITE)))) {
+        if (cs_expect_limits(expects, it,
+                             cs_told_action_type(expects->world, record->to, record)) ||
+            (strcmp(record->to, "PowerLoss") == 0 &&
+             cs_expect_limits(expects, it, CS_AFTER_SITE))) {
             return record->object == nullptr
                        ? record->to
                        : cs_arena_printf(expects->world->arena, "%s %s", record->to,
@@ -78,7 +76,7 @@ static cs_time staggered_power_loss(const struct cs_observed *world)
     return 0;
 }
 
-/* Whether the only thing that happens is a run of the Server Configurator by which nobody should
+/* Whether there is a run of the Server Configurator by which nobody should
  * plan: the cluster takes it for a failure, or its monitoring is paused, which Windows cannot do
  * (guide, page 17). */
 static bool misuses_configurator(const struct cs_observed *world)
@@ -93,7 +91,21 @@ static bool misuses_configurator(const struct cs_observed *world)
                       (is_paused || (it->kind == CS_KIND_COUNT && world->pair == nullptr &&
                                      cs_same_text(it->to, "allowed")));
     }
-    return is_misused && cs_told_failure_types(world) == 1U << CS_AFTER_MAINTENANCE;
+    return is_misused;
+}
+
+struct cs_happened cs_expect_happened(const struct cs_observed *world)
+{
+    struct cs_happened happened = {.failure_types = cs_told_failure_types(world)};
+    happened.misuses_configurator = happened.failure_types == 1U << CS_AFTER_MAINTENANCE &&
+                                    misuses_configurator(world);
+    for (size_t i = 0; i < world->trace->count; i++) {
+        const struct cs_record *record = &world->trace->records[i];
+        if (is_missed_action(record) || cs_is_left_out_fault(record)) {
+            CS_APPEND(world->arena, happened.missed, happened.n_missed) = record;
+        }
+    }
+    return happened;
 }
 
 /* Why the run did not test the target; NULL: it did. Sets *is_doubtful if it may have. */
@@ -108,7 +120,7 @@ static const char *why_untested(const struct cs_expects *expects, const struct c
     if (missing != nullptr) {
         return cs_arena_printf(arena, "%s did not take place", missing);
     }
-    if (it->form == TARGET_OUTAGE && it->longest > 0 && misuses_configurator(expects->world)) {
+    if (it->form == TARGET_OUTAGE && it->longest > 0 && expects->happened.misuses_configurator) {
         return "this is not a way to use the Server Configurator that you can plan by";
     }
     if (had_failure(expects, it)) {

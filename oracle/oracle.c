@@ -290,10 +290,14 @@ struct judge {
     struct cs_expects *expects;
     struct cs_judgement *result;
     size_t no_effect_room;
+    enum cs_rule_choice rules;
 };
 
 static void subscribe(struct judge *judge, struct cs_case *of)
 {
+    if (judge->rules == CS_EXPECTED_RULES && !cs_expects_name_rule(judge->expects, of->number)) {
+        return;
+    }
     if (of->code->settle != NULL) {
         judge->settling[judge->settling_count++] = of;
     }
@@ -321,6 +325,9 @@ static void open_cases(struct judge *judge, struct cs_arena *arena)
         of->memory = of->code->memory > 0 ? cs_arena_take(arena, of->code->memory) : NULL;
         of->busy = &judge->busy;
         of->number = i;
+    }
+    judge->expects = cs_expects_new(judge->world, judge->result);
+    for (struct cs_case *of = judge->cases; of < judge->cases + judge->count; of++) {
         if (!of->code->needs_pair) {
             subscribe(judge, of);
         }
@@ -572,16 +579,17 @@ void cs_judgement_conclude(struct cs_judgement *judgement)
     judgement->exit_status = status_of(judgement, true);
 }
 
-static void begin(struct judge *judge, struct cs_arena *arena, const struct cs_trace *trace)
+static void begin(struct judge *judge, struct cs_arena *arena, const struct cs_trace *trace,
+                  enum cs_rule_choice rules)
 {
     *judge = (struct judge){.world = cs_told_new(arena, trace),
                             .count = cs_oracle_rule_count(),
-                            .result = CS_NEW(arena, struct cs_judgement)};
+                            .result = CS_NEW(arena, struct cs_judgement),
+                            .rules = rules};
     judge->cases = CS_NEW_ARRAY(arena, struct cs_case, judge->count);
     judge->result->rules = CS_NEW_ARRAY(arena, struct cs_rule_verdict, judge->count);
     judge->result->rule_count = judge->count;
     open_cases(judge, arena);
-    judge->expects = cs_expects_new(judge->world, judge->result);
 }
 
 static void take_from(struct judge *judge, size_t first)
@@ -605,14 +613,15 @@ static struct cs_judgement *finish(struct judge *judge, size_t first)
 struct cs_judgement *cs_oracle_judge(struct cs_arena *arena, const struct cs_trace *trace)
 {
     struct judge judge;
-    begin(&judge, arena, trace);
+    begin(&judge, arena, trace, CS_ALL_RULES);
     return finish(&judge, 0);
 }
 
 struct cs_judgement *cs_oracle_judge_awake(struct cs_arena *arena, const struct cs_trace *trace)
 {
     struct judge judge;
-    begin(&judge, arena, trace);
+    begin(&judge, arena, trace, CS_ALL_RULES);
+    cs_expects_keep_awake(judge.expects);
     for (size_t i = 0; i < WAKE_BITS; i++) {
         judge.woken[i] = judge.by_kind[CS_KIND_STATE];
     }
@@ -627,13 +636,13 @@ struct cs_oracle {
     const struct cs_trace *head;
 };
 
-struct cs_oracle *cs_oracle_new(const struct cs_trace *head)
+struct cs_oracle *cs_oracle_new(const struct cs_trace *head, enum cs_rule_choice rules)
 {
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
     struct cs_oracle *oracle = CS_NEW(arena, struct cs_oracle);
     oracle->arena = arena;
     oracle->head = head;
-    begin(&oracle->judge, arena, head);
+    begin(&oracle->judge, arena, head, rules);
     if (!cs_trace_is_real(head)) { /* its gaps can turn a pass into a sentence */
         cs_expects_spare_texts(oracle->judge.expects);
     }
@@ -666,7 +675,9 @@ const struct cs_judgement *cs_oracle_judge_rest(struct cs_oracle *oracle,
 {
     cs_arena_restore(oracle->arena);
     if (!begins_with(trace, oracle->head)) {
-        return cs_oracle_judge(oracle->arena, trace);
+        struct judge judge;
+        begin(&judge, oracle->arena, trace, oracle->judge.rules);
+        return finish(&judge, 0);
     }
     cs_told_attach(oracle->judge.world, trace);
     return finish(&oracle->judge, oracle->head->count);

@@ -46,7 +46,8 @@ static const void *run_one(void *context, size_t job, struct cs_arena *results)
     const struct cs_trace *trace = cs_replication_trace(
         arena, &replications, repetition->varies_seed ? 0 : (uint32_t)job);
     struct cs_oracle **oracle = &repeater->oracles[job % repeater->window];
-    *oracle = *oracle == nullptr ? cs_oracle_new(repeater->replications.head) : *oracle;
+    *oracle = *oracle == nullptr ? cs_oracle_new(repeater->replications.head, repetition->rules)
+                                 : *oracle;
     const struct cs_judgement *judgement = cs_oracle_judge_rest(*oracle, trace);
     if (repeater->repeated != nullptr) {
         cs_repeated_take(repeater->repeated, job, judgement);

@@ -33,6 +33,7 @@ struct cs_repetition {
     struct cs_run_options options; /* but for the replication and the sink */
     size_t count;
     bool varies_seed; /* the runs are replication 0 of the seeds from that of `options` on */
+    enum cs_rule_choice rules; /* that judge each of them */
     /* Takes a judged run, on any thread and at the same time as others. The story and the
      * judgement live until it returns. May be NULL. */
     void (*take)(void *context, size_t replication, const struct cs_story *story,

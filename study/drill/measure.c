@@ -237,6 +237,7 @@ static bool simulate(struct cs_arena *arena, struct cs_measurement *measurement,
         .scenario = as_performed(arena, measurement, scenario),
         .options = {.seed = scenario->seed, .event_limit = CS_SIMULATOR_EVENTS},
         .count = runs,
+        .rules = CS_EXPECTED_RULES,
         .take = take_run,
         .context = &samples};
     if (cs_repeat(workers, &repetition).taken < runs) {

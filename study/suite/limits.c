@@ -185,6 +185,7 @@ static enum cs_test_end measure(struct cs_test_draft *draft, const struct cs_tes
         .options = {.seed = 1, .is_unexplained = true, .event_limit = CS_TEST_EVENTS},
         .count = CS_TEST_RUNS,
         .varies_seed = true,
+        .rules = CS_EXPECTED_RULES,
         .take = take_times,
         .context = times};
     return cs_repeat(workers, &runs).interrupted ? CS_TEST_INTERRUPTED : CS_TEST_WRITTEN;
