@@ -285,9 +285,8 @@ static bool is_out(const struct cs_observer *o, int service)
 {
     const struct cs_measures *m = o->measures;
     if (service < m->n_clients) {
-        const char *where = nullptr;
         return service < o->w->n_clients &&
-               (cs_client_missing(o->w, service, &where) != nullptr ||
+               (o->w->client_runs[service].lacks != 0 ||
                 (is_of_cameras(m, service) && cs_cameras_lack_video(o->w, service, o->camera)));
     }
     service -= m->n_clients;

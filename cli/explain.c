@@ -24,7 +24,8 @@ static struct cs_trace *load_either(const struct cs_args *args, int *status)
     } else {
         struct cs_first_run run;
         *status = cs_first_run_make(args, args->arena, path, &bytes, &run);
-        if (*status == CS_EXIT_HELD && !run.is_chosen && cs_run_repeat(&run).end.interrupted) {
+        if (*status == CS_EXIT_HELD && !run.is_chosen &&
+            cs_run_repeat(&run, CS_JUDGE_ALL).end.interrupted) {
             cs_say("interrupted");
             *status = CS_EXIT_INTERRUPTED;
         }

@@ -30,7 +30,7 @@ static bool prints_range(const struct cs_args *args)
 /* With a message when Ctrl-C came. */
 static struct cs_repeated_run repeat(struct cs_first_run *run)
 {
-    const struct cs_repeated_run repeated = cs_run_repeat(run);
+    const struct cs_repeated_run repeated = cs_run_repeat(run, CS_JUDGE_ALL);
     if (repeated.end.interrupted && run->runs == 0) {
         cs_say("interrupted");
     } else if (repeated.end.interrupted) {

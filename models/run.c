@@ -57,18 +57,27 @@ enum cs_run_end cs_run_advance(struct cs_world *w, cs_time until, uint64_t event
     return CS_RUN_HORIZON;
 }
 
+struct cs_world *cs_run_world(struct cs_arena *arena, const struct cs_scenario *scenario,
+                              const struct cs_run_options *options)
+{
+    cs_models_prepare();
+    return cs_world_with_blockers(arena, scenario,
+                                  options->outages_only     ? CS_TRACE_NO_BLOCKERS
+                                  : options->is_unexplained ? CS_TRACE_FOR_TARGETS
+                                                            : CS_TRACE_ALL_BLOCKERS);
+}
+
 /* A world at time 0 whose scenario is declared. */
 static struct cs_world *begin(struct cs_arena *arena, const struct cs_scenario *scenario,
                               const struct cs_run_options *options,
                               struct cs_placeholder_filter *filter)
 {
-    cs_models_prepare();
-    struct cs_world *w = cs_world_with_blockers(arena, scenario,
-                                                options->outages_only     ? CS_TRACE_NO_BLOCKERS
-                                                : options->is_unexplained ? CS_TRACE_FOR_TARGETS
-                                                                          : CS_TRACE_ALL_BLOCKERS);
+    struct cs_world *w = options->world != NULL ? options->world
+                                                : cs_run_world(arena, scenario, options);
     w->eager = options->eager;
-    w->outages_only = w->kernel.brief = options->outages_only;
+    w->kernel.brief = options->outages_only;
+    w->outages_only = options->outages_only || options->skips_reconnects;
+    w->watches_cameras = options->watches_cameras;
     w->horizon = options->until > 0 ? options->until : scenario->until;
     w->kernel.sink = options->sink;
     w->kernel.sink_argument = options->sink_argument;

@@ -6,6 +6,8 @@
 #include "sim/kernel/machine.h"
 #include "sim/trace/record.h"
 
+struct cs_world;
+
 /* How a run is made. Everything zero runs the scenario with the seed 0 up to its own horizon, and
  * tells nobody. */
 struct cs_run_options {
@@ -23,10 +25,16 @@ struct cs_run_options {
     uint64_t *row_uses;    /* NULL, or the kernel's counters of the tables' rows (cs_kernel) */
     /* As in struct cs_world. The sink gets no declarations, and no texts for people. */
     bool outages_only;
+    /* The trace leaves out that recording servers wait for the Management Server and reconnect,
+     * which changes no service, and which of them an operator doesn't reach. */
+    bool skips_reconnects;
+    bool watches_cameras; /* it tells the latter all the same */
     bool is_unexplained; /* only figures and verdicts count: just the blockers that targets need */
     bool notes_left_out; /* the trace names the actions that an early `until` leaves out */
     /* What cs_run_declare returned, if the sink has those records already; else 0. */
     uint64_t declared;
+    /* NULL, or what cs_run_world returned for this scenario: the run then makes no world anew. */
+    struct cs_world *world;
 };
 
 enum cs_run_end {
@@ -47,6 +55,11 @@ struct cs_run_summary {
 enum cs_run_end cs_run(struct cs_arena *arena, const struct cs_scenario *scenario,
                        const struct cs_run_options *options, struct cs_run_summary *summary);
 
+/* A world for several runs, one after the other, whose options differ only in seed, replication and
+ * sink. It is the arena's. */
+struct cs_world *cs_run_world(struct cs_arena *arena, const struct cs_scenario *scenario,
+                              const struct cs_run_options *options);
+
 /* Gives the sink only the head of the trace. Returns how many of its records are the same in every
  * replication: all before the initial states, of which votes are a matter of chance. */
 uint64_t cs_run_declare(struct cs_arena *arena, const struct cs_scenario *scenario,
@@ -55,7 +68,6 @@ uint64_t cs_run_declare(struct cs_arena *arena, const struct cs_scenario *scenar
 /* Executes the events of a world (models/world.h) up to and including `until`, which is not before
  * its present, and moves the clock there. With CS_RUN_LIMIT the clock stays at the last event;
  * `event_limit` counts from the start of the run, 0: none. */
-struct cs_world;
 enum cs_run_end cs_run_advance(struct cs_world *w, cs_time until, uint64_t event_limit);
 
 /* Prepares the machines for use; more than once does no harm. cs_run calls it, but whoever makes

@@ -62,7 +62,7 @@ static void add(struct cs_expects *expects, const struct cs_record *record,
     it->reached = it->left = it->out_since = it->outage.since = it->actual_since = -1;
     it->who = (struct cs_ow_ref){CS_OW_OTHER, -1};
     it->counting = record->from == NULL;
-    it->verdict = &expects->verdicts[expects->count];
+    it->verdict = &expects->verdicts[expects->n_verdicts++];
     cs_expect_read_event(it);
     expects->has_events |= it->form >= EVENT_EXACTLY && it->form <= EVENT_AT_MOST;
     it->verdict->expect = record;
@@ -74,20 +74,37 @@ static void add(struct cs_expects *expects, const struct cs_record *record,
     expects->count++;
 }
 
-struct cs_expects *cs_expects_new(struct cs_observed *world, const struct cs_judgement *judgement)
+static bool is_judged(const struct cs_record *record, enum cs_judging scope)
+{
+    const enum cs_expect_form form = cs_expect_form_named(record->what);
+    return scope == CS_JUDGE_TARGETS
+               ? form == TARGET_OUTAGE || form == TARGET_LOSS || form == MISSED
+               : scope == CS_JUDGE_ALL || form != AT_END ||
+                     !cs_ow_is_a(record->subject, "component/");
+}
+
+struct cs_expects *cs_expects_new(struct cs_observed *world, const struct cs_judgement *judgement,
+                                  enum cs_judging scope)
 {
     struct cs_expects *expects = CS_NEW(world->arena, struct cs_expects);
     expects->world = world;
+    expects->is_mute = scope != CS_JUDGE_ALL;
     expects->by_subject = cs_map_new(world->arena, 32);
-    size_t room = 0;
+    const struct cs_record *records = world->trace->records;
+    size_t room = 0, judged = 0;
     for (size_t i = 0; i < world->trace->count; i++) {
-        room += world->trace->records[i].kind == CS_KIND_EXPECT;
+        room += records[i].kind == CS_KIND_EXPECT;
+        judged += records[i].kind == CS_KIND_EXPECT && is_judged(&records[i], scope);
     }
-    expects->all = CS_NEW_ARRAY(world->arena, struct cs_expect, room);
+    expects->all = CS_NEW_ARRAY(world->arena, struct cs_expect, judged);
     expects->verdicts = CS_NEW_ARRAY(world->arena, struct cs_expect_verdict, room);
-    for (size_t i = 0; i < world->trace->count; i++) {
-        if (world->trace->records[i].kind == CS_KIND_EXPECT) {
-            add(expects, &world->trace->records[i], judgement);
+    for (size_t i = 0; expects->n_verdicts < room; i++) {
+        if (records[i].kind == CS_KIND_EXPECT && is_judged(&records[i], scope)) {
+            add(expects, &records[i], judgement);
+        } else if (records[i].kind == CS_KIND_EXPECT) {
+            expects->verdicts[expects->n_verdicts++] = (struct cs_expect_verdict){
+                .expect = &records[i], .id = "", .expected = "", .verdict = CS_VERDICT_PASS,
+                .took = -1};
         }
     }
     return expects;
@@ -740,20 +757,25 @@ static cs_time time_taken(const struct cs_expect *it)
 void cs_expects_finish(struct cs_expects *expects, struct cs_judgement *judgement)
 {
     judgement->expectations = expects->verdicts;
-    judgement->expectation_count = expects->count;
+    judgement->expectation_count = expects->n_verdicts;
     if (expects->count > 0) {
         expects->happened = cs_expect_happened(expects->world);
     }
+    bool may_accept = false;
     for (struct cs_expect *it = expects->all; it < expects->all + expects->count; it++) {
         finish_one(expects, it, judgement);
-        bool spared = expects->spares_texts && it->verdict->verdict == CS_VERDICT_PASS;
+        bool spared = expects->is_mute ||
+                      (expects->spares_texts && it->verdict->verdict == CS_VERDICT_PASS);
         it->verdict->expected = spared ? "" : cs_expect_wanted(expects, it);
         it->verdict->took = time_taken(it);
         if (it->verdict->verdict != CS_VERDICT_PASS) {
-            it->verdict->sentence = cs_expect_sentence(expects, it);
+            it->verdict->sentence = expects->is_mute ? "" : cs_expect_sentence(expects, it);
         } else {
             cs_expect_review(expects, it);
         }
+        may_accept |= it->form == MISSED || it->verdict->verdict == CS_VERDICT_FAIL;
     }
-    cs_accept_misses(expects->world->arena, judgement);
+    if (may_accept) {
+        cs_accept_misses(expects->world->arena, judgement);
+    }
 }

@@ -2,13 +2,15 @@
 #ifndef CS_ORACLE_EXPECT_H
 #define CS_ORACLE_EXPECT_H
 
+#include "oracle/scope.h"
 #include "oracle/verdict.h"
 #include "oracle/observed/cluster.h"
 
 struct cs_expects;
 
 /* Collects the expectations of the world's trace. `judgement` names its rules already. */
-struct cs_expects *cs_expects_new(struct cs_observed *world, const struct cs_judgement *judgement);
+struct cs_expects *cs_expects_new(struct cs_observed *world, const struct cs_judgement *judgement,
+                                  enum cs_judging scope);
 
 /* Leaves the text `expected` of those that are met empty. */
 void cs_expects_spare_texts(struct cs_expects *expects);

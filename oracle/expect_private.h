@@ -123,9 +123,10 @@ struct cs_happened {
 
 struct cs_expects {
     struct cs_observed *world;
-    struct cs_expect *all;
-    struct cs_expect_verdict *verdicts;
+    struct cs_expect *all; /* that are judged */
     size_t count;
+    struct cs_expect_verdict *verdicts; /* also of the others */
+    size_t n_verdicts;
     struct cs_map *by_subject, *by_action;
     bool *meant;   /* resources that are meant to be online */
     bool *needed;  /* resources without which their role is unavailable */
@@ -136,6 +137,7 @@ struct cs_expects {
     bool storage_stops_video; /* ShutdownOnStorageFailure */
     bool meant_ready;
     bool spares_texts;
+    bool is_mute;           /* nobody reads any text of the verdicts */
     struct cs_awake *awake; /* NULL: each expectation is looked at after each instant */
     bool is_sleepless;      /* `awake` stays NULL */
     bool has_events;        /* some expectation counts events */

@@ -99,7 +99,7 @@ struct cs_happened cs_expect_happened(const struct cs_observed *world)
     struct cs_happened happened = {.failure_types = cs_told_failure_types(world)};
     happened.misuses_configurator = happened.failure_types == 1U << CS_AFTER_MAINTENANCE &&
                                     misuses_configurator(world);
-    for (size_t i = 0; i < world->trace->count; i++) {
+    for (size_t i = world->trace->inherited; i < world->trace->count; i++) {
         const struct cs_record *record = &world->trace->records[i];
         if (is_missed_action(record) || cs_is_left_out_fault(record)) {
             CS_APPEND(world->arena, happened.missed, happened.n_missed) = record;
@@ -201,8 +201,11 @@ static void review_target(const struct cs_expects *expects, struct cs_expect *it
         verdict->tested = false;
         verdict->is_explained = true;
         verdict->took = -1;
-        verdict->sentence = cs_arena_printf(expects->world->arena, "the %s%s was not tested: %s",
-                                            verdict->id, strchr(verdict->id, ',') ? "," : "", why);
+        verdict->sentence = expects->is_mute
+                                ? ""
+                                : cs_arena_printf(expects->world->arena,
+                                                  "the %s%s was not tested: %s", verdict->id,
+                                                  strchr(verdict->id, ',') ? "," : "", why);
     } else if (it->outage.is_exempt && it->longest == 0 && verdict->verdict == CS_VERDICT_PASS) {
         verdict->verdict = CS_VERDICT_NOT_EXERCISED;
         verdict->is_explained = true;
@@ -310,7 +313,9 @@ void cs_expect_review(const struct cs_expects *expects, struct cs_expect *it)
     if (it->verdict->verdict == CS_VERDICT_PASS) {
         review_pending(expects, it);
     }
-    const char *why = it->verdict->verdict == CS_VERDICT_PASS ? why_certain(expects, it) : nullptr;
+    const char *why = it->verdict->verdict == CS_VERDICT_PASS && !expects->is_mute
+                          ? why_certain(expects, it)
+                          : nullptr;
     if (why != nullptr) {
         it->verdict->warning = cs_arena_printf(
             expects->world->arena, "Expectation %s cannot fail: %s", it->verdict->id, why);

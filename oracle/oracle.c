@@ -290,12 +290,12 @@ struct judge {
     struct cs_expects *expects;
     struct cs_judgement *result;
     size_t no_effect_room;
-    enum cs_rule_choice rules;
+    enum cs_judging scope;
 };
 
 static void subscribe(struct judge *judge, struct cs_case *of)
 {
-    if (judge->rules == CS_EXPECTED_RULES && !cs_expects_name_rule(judge->expects, of->number)) {
+    if (judge->scope != CS_JUDGE_ALL && !cs_expects_name_rule(judge->expects, of->number)) {
         return;
     }
     if (of->code->settle != NULL) {
@@ -326,7 +326,7 @@ static void open_cases(struct judge *judge, struct cs_arena *arena)
         of->busy = &judge->busy;
         of->number = i;
     }
-    judge->expects = cs_expects_new(judge->world, judge->result);
+    judge->expects = cs_expects_new(judge->world, judge->result, judge->scope);
     for (struct cs_case *of = judge->cases; of < judge->cases + judge->count; of++) {
         if (!of->code->needs_pair) {
             subscribe(judge, of);
@@ -545,7 +545,7 @@ static void conclude(struct judge *judge)
     cs_oracle_read_repetitions(judge->world->arena, trace, result);
     result->worst_run = SIZE_MAX;
     result->is_incomplete = cs_trace_is_imported(trace) && result->rules_undecided > 0;
-    for (size_t i = 0; i < trace->count; i++) {
+    for (size_t i = trace->inherited; i < trace->count; i++) {
         result->is_incomplete |= cs_is_left_out_fault(&trace->records[i]);
     }
     cs_judgement_conclude(result);
@@ -580,12 +580,12 @@ void cs_judgement_conclude(struct cs_judgement *judgement)
 }
 
 static void begin(struct judge *judge, struct cs_arena *arena, const struct cs_trace *trace,
-                  enum cs_rule_choice rules)
+                  enum cs_judging scope)
 {
     *judge = (struct judge){.world = cs_told_new(arena, trace),
                             .count = cs_oracle_rule_count(),
                             .result = CS_NEW(arena, struct cs_judgement),
-                            .rules = rules};
+                            .scope = scope};
     judge->cases = CS_NEW_ARRAY(arena, struct cs_case, judge->count);
     judge->result->rules = CS_NEW_ARRAY(arena, struct cs_rule_verdict, judge->count);
     judge->result->rule_count = judge->count;
@@ -613,14 +613,14 @@ static struct cs_judgement *finish(struct judge *judge, size_t first)
 struct cs_judgement *cs_oracle_judge(struct cs_arena *arena, const struct cs_trace *trace)
 {
     struct judge judge;
-    begin(&judge, arena, trace, CS_ALL_RULES);
+    begin(&judge, arena, trace, CS_JUDGE_ALL);
     return finish(&judge, 0);
 }
 
 struct cs_judgement *cs_oracle_judge_awake(struct cs_arena *arena, const struct cs_trace *trace)
 {
     struct judge judge;
-    begin(&judge, arena, trace, CS_ALL_RULES);
+    begin(&judge, arena, trace, CS_JUDGE_ALL);
     cs_expects_keep_awake(judge.expects);
     for (size_t i = 0; i < WAKE_BITS; i++) {
         judge.woken[i] = judge.by_kind[CS_KIND_STATE];
@@ -636,13 +636,13 @@ struct cs_oracle {
     const struct cs_trace *head;
 };
 
-struct cs_oracle *cs_oracle_new(const struct cs_trace *head, enum cs_rule_choice rules)
+struct cs_oracle *cs_oracle_new(const struct cs_trace *head, enum cs_judging scope)
 {
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
     struct cs_oracle *oracle = CS_NEW(arena, struct cs_oracle);
     oracle->arena = arena;
     oracle->head = head;
-    begin(&oracle->judge, arena, head, rules);
+    begin(&oracle->judge, arena, head, scope);
     if (!cs_trace_is_real(head)) { /* its gaps can turn a pass into a sentence */
         cs_expects_spare_texts(oracle->judge.expects);
     }
@@ -660,7 +660,8 @@ void cs_oracle_free(struct cs_oracle *oracle)
 static bool begins_with(const struct cs_trace *trace, const struct cs_trace *head)
 {
     bool same = trace->count >= head->count;
-    for (size_t i = 0; same && i < head->count; i++) {
+    for (size_t i = trace->origin == head->records ? trace->inherited : 0; same && i < head->count;
+         i++) {
         const struct cs_record *a = &trace->records[i], *b = &head->records[i];
         same = a->seq == b->seq && a->t_us == b->t_us && a->kind == b->kind &&
                a->cause == b->cause && a->subject == b->subject && a->object == b->object &&
@@ -676,7 +677,7 @@ const struct cs_judgement *cs_oracle_judge_rest(struct cs_oracle *oracle,
     cs_arena_restore(oracle->arena);
     if (!begins_with(trace, oracle->head)) {
         struct judge judge;
-        begin(&judge, oracle->arena, trace, oracle->judge.rules);
+        begin(&judge, oracle->arena, trace, oracle->judge.scope);
         return finish(&judge, 0);
     }
     cs_told_attach(oracle->judge.world, trace);

@@ -2,6 +2,7 @@
 #ifndef CS_ORACLE_H
 #define CS_ORACLE_H
 
+#include "oracle/scope.h"
 #include "oracle/verdict.h"
 #include "sim/base/text.h"
 #include "sim/trace/trace.h"
@@ -16,13 +17,10 @@ struct cs_judgement *cs_oracle_judge(struct cs_arena *arena, const struct cs_tra
  * in rules/rule.h), and each expectation sees all instants. For tests of those shortcuts. */
 struct cs_judgement *cs_oracle_judge_awake(struct cs_arena *arena, const struct cs_trace *trace);
 
-/* The rules that are applied. The others count as not exercised. */
-enum cs_rule_choice { CS_ALL_RULES, CS_EXPECTED_RULES /* those that an expectation names */ };
-
 /* An oracle that has judged the head that many traces share: records at time 0, among them all
  * expectations and none of an action or fault. `head` must outlive it. For one thread at a time. */
 struct cs_oracle;
-struct cs_oracle *cs_oracle_new(const struct cs_trace *head, enum cs_rule_choice rules);
+struct cs_oracle *cs_oracle_new(const struct cs_trace *head, enum cs_judging scope);
 void cs_oracle_free(struct cs_oracle *oracle); /* NULL is allowed */
 
 /* The same as cs_oracle_judge, and quicker if the trace begins with that head and has no further

@@ -81,7 +81,7 @@ enum cs_failure_type cs_told_failure_type(const struct cs_observed *world, uint6
 unsigned cs_told_failure_types(const struct cs_observed *world)
 {
     unsigned types = 0;
-    for (size_t i = 0; i < world->trace->count; i++) {
+    for (size_t i = world->trace->inherited; i < world->trace->count; i++) {
         const struct cs_record *record = &world->trace->records[i];
         bool is_root = record->kind == CS_KIND_ACTION || record->kind == CS_KIND_FAULT;
         bool is_refused = i + 1 < world->trace->count && record[1].kind == CS_KIND_NO_EFFECT &&

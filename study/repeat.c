@@ -1,6 +1,8 @@
 /* Runs and judges the replications of one scenario as a batch. */
 #include "study/repeat.h"
 
+#include <stdatomic.h>
+
 #include "study/replications.h"
 
 uint64_t cs_runs_default(uint64_t records)
@@ -24,38 +26,41 @@ uint64_t cs_runs_usual(const struct cs_trace *trace, const struct cs_judgement *
                                     : cs_runs_default(cs_replication_records(trace));
 }
 
+struct slot {
+    atomic_bool is_taken;             /* by a job that runs */
+    struct cs_replicator *replicator; /* made when first used */
+};
+
 struct repeater {
     const struct cs_repetition *repetition;
     struct cs_replications replications;
-    /* Made when first used. Jobs that run at the same time are less than `window` apart, so a job
-     * has the one at its number modulo that to itself. */
-    struct cs_oracle **oracles;
+    struct slot *slots; /* as many as jobs may run at the same time */
     size_t window;
     struct cs_repeated *repeated; /* NULL: no target is judged */
 };
 
-/* The trace is freed at once: in the job's arena it would stay until its turn to be taken. */
 static const void *run_one(void *context, size_t job, struct cs_arena *results)
 {
     (void)results;
     const struct repeater *repeater = context;
     const struct cs_repetition *repetition = repeater->repetition;
-    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
-    struct cs_replications replications = repeater->replications;
-    replications.options.seed += repetition->varies_seed ? job : 0;
-    const struct cs_trace *trace = cs_replication_trace(
-        arena, &replications, repetition->varies_seed ? 0 : (uint32_t)job);
-    struct cs_oracle **oracle = &repeater->oracles[job % repeater->window];
-    *oracle = *oracle == nullptr ? cs_oracle_new(repeater->replications.head, repetition->rules)
-                                 : *oracle;
-    const struct cs_judgement *judgement = cs_oracle_judge_rest(*oracle, trace);
+    struct slot *slot = repeater->slots;
+    while (atomic_exchange(&slot->is_taken, true)) {
+        slot = &repeater->slots[(size_t)(slot + 1 - repeater->slots) % repeater->window];
+    }
+    if (slot->replicator == nullptr) {
+        slot->replicator = cs_replicator_new(&repeater->replications, repetition->scope);
+    }
+    const struct cs_replication run = cs_replicate(
+        slot->replicator, repetition->options.seed + (repetition->varies_seed ? job : 0),
+        repetition->varies_seed ? 0 : (uint32_t)job);
     if (repeater->repeated != nullptr) {
-        cs_repeated_take(repeater->repeated, job, judgement);
+        cs_repeated_take(repeater->repeated, job, run.judgement);
     }
     if (repetition->take != nullptr) {
-        repetition->take(repetition->context, job, cs_story_new(arena, trace), judgement);
+        repetition->take(repetition->context, job, run.trace, run.judgement);
     }
-    cs_arena_free(arena);
+    atomic_store(&slot->is_taken, false);
     return nullptr;
 }
 
@@ -67,7 +72,7 @@ struct cs_batch_end cs_repeat(const struct cs_workers *workers,
         .repetition = repetition,
         .replications = cs_replications_of(arena, repetition->scenario, repetition->options),
         .window = workers->window(workers, repetition->count, false)};
-    repeater.oracles = CS_NEW_ARRAY(arena, struct cs_oracle *, repeater.window);
+    repeater.slots = CS_NEW_ARRAY(arena, struct slot, repeater.window);
     if (repetition->first != nullptr && cs_has_target(repetition->first)) {
         repeater.repeated = cs_repeated_new(arena, repetition->first, repetition->count);
     }
@@ -83,7 +88,7 @@ struct cs_batch_end cs_repeat(const struct cs_workers *workers,
         }
     }
     for (size_t i = 0; i < repeater.window; i++) {
-        cs_oracle_free(repeater.oracles[i]);
+        cs_replicator_free(repeater.slots[i].replicator);
     }
     cs_arena_free(arena);
     return end;

@@ -5,7 +5,6 @@
 #include "models/run.h"
 #include "oracle/oracle.h"
 #include "oracle/repetitions.h"
-#include "reports/language/outcome/story.h"
 #include "study/batch.h"
 
 enum {
@@ -32,11 +31,11 @@ struct cs_repetition {
     const struct cs_scenario *scenario;
     struct cs_run_options options; /* but for the replication and the sink */
     size_t count;
-    bool varies_seed; /* the runs are replication 0 of the seeds from that of `options` on */
-    enum cs_rule_choice rules; /* that judge each of them */
-    /* Takes a judged run, on any thread and at the same time as others. The story and the
-     * judgement live until it returns. May be NULL. */
-    void (*take)(void *context, size_t replication, const struct cs_story *story,
+    bool varies_seed;      /* the runs are replication 0 of the seeds from that of `options` on */
+    enum cs_judging scope; /* as in replications.h */
+    /* Takes a judged run, on any thread and at the same time as others. The trace, its
+     * arena and the judgement live until it returns. May be NULL. */
+    void (*take)(void *context, size_t replication, const struct cs_trace *trace,
                  const struct cs_judgement *judgement);
     void *context;
     /* The judgement of the run that is repeated, and the arena of its texts. The repetitions decide

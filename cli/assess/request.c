@@ -180,7 +180,7 @@ static int add_run(struct cs_assess_order *order, const char *path)
     }
     if (status == CS_EXIT_HELD) {
         struct cs_report *reports = CS_NEW_ARRAY(arena, struct cs_report, 2);
-        const struct cs_repeated_run repeated = cs_run_repeat(&run);
+        const struct cs_repeated_run repeated = cs_run_repeat(&run, CS_JUDGE_ALL);
         reports[0] = cs_report_of_run(run.trace, &order->reports.cover, repeated.judgement,
                                       run.replay);
         reports[0].spread = repeated.spread;

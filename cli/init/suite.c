@@ -9,6 +9,7 @@
 #include "cli/system/os.h"
 #include "cli/test/review.h"
 #include "cli/warnings.h"
+#include "cli/workers.h"
 #include "oracle/oracle.h"
 #include "reports/language/numbers.h"
 #include "reports/language/screen.h"
@@ -198,8 +199,31 @@ static void plan_folder(const struct cs_renewal *renewal, const char *design, st
     cs_text_free(&why);
 }
 
+struct trial_run {
+    struct cs_arena *arena;
+    const struct cs_plan *plan;
+    const struct cs_case_rules *rules;
+    struct cs_suite_case *results;
+};
+
+static const void *run_case(void *context, size_t job, struct cs_arena *arena)
+{
+    const struct trial_run *run = context;
+    const char *golden = nullptr;
+    cs_case_run(arena, &run->plan->cases[job], run->rules, &run->results[job], &golden);
+    return nullptr;
+}
+
+static bool keep_case(void *context, size_t job, const void *result)
+{
+    (void)result;
+    const struct trial_run *run = context;
+    cs_case_keep(run->arena, &run->results[job]);
+    return true;
+}
+
 /* Runs the plan as `clustersim test --strict` does. */
-static struct cs_suite run_plan(struct cs_arena *arena, const struct cs_plan *plan)
+static struct cs_suite run_plan(struct cs_arena *arena, struct cs_plan *plan)
 {
     const struct cs_case_rules rules = {.rules = plan->rules,
                                         .n_rules = plan->n_rules,
@@ -209,12 +233,14 @@ static struct cs_suite run_plan(struct cs_arena *arena, const struct cs_plan *pl
                                         .options = " --strict"};
     struct cs_suite_case *results = CS_NEW_ARRAY(arena, struct cs_suite_case, plan->count);
     struct cs_suite suite = {.cases = results, .count = plan->count, .found = plan->count};
+    struct trial_run run = {arena, plan, &rules, results};
+    const struct cs_workers workers = cs_pool_workers(0);
+    const struct cs_batch batch = {plan->count, "tests", run_case, keep_case, &run};
+    if (!cs_review_judge_targets(plan, workers.threads) ||
+        cs_batch_run(&workers, &batch).interrupted) {
+        return (struct cs_suite){.interrupted = true};
+    }
     for (size_t i = 0; i < plan->count; i++) {
-        struct cs_arena *scratch = cs_arena_new(CS_ARENA_LIMIT);
-        const char *golden = nullptr;
-        cs_case_run(scratch, &plan->cases[i], &rules, &results[i], &golden);
-        cs_case_keep(arena, &results[i]);
-        cs_arena_free(scratch);
         suite.exit_status = cs_worse(suite.exit_status, results[i].exit_status);
     }
     cs_suite_count(&suite);
@@ -301,11 +327,11 @@ static int tell(const struct cs_args *args, const struct cs_renewal *renewal)
     struct cs_plan plan = {.arena = arena};
     plan.rules = cs_rule_ids(arena, &plan.n_rules);
     plan_folder(renewal, cs_args_value(args, "design"), &plan);
-    if (!cs_review_judge_targets(&plan, 0)) {
+    const struct cs_suite suite = run_plan(arena, &plan);
+    if (suite.interrupted) {
         cs_say("interrupted: the tests are written, but were not run");
         return CS_EXIT_INTERRUPTED;
     }
-    const struct cs_suite suite = run_plan(arena, &plan);
     if (!cs_paper_for(args, &out, &paper)) {
         return CS_EXIT_USAGE;
     }

@@ -4,6 +4,7 @@
 #define CS_CLI_REPETITIONS_H
 
 #include "cli/run/first_run.h"
+#include "oracle/scope.h"
 #include "reports/run/spread.h"
 #include "study/batch.h"
 
@@ -18,7 +19,8 @@ struct cs_repeated_run {
 };
 
 /* Makes as many runs as were asked for, or as are usual. The typical one then replaces `run`,
- * unless that was chosen, or fails for another reason than a target. */
-struct cs_repeated_run cs_run_repeat(struct cs_first_run *run);
+ * unless that was chosen, or fails for another reason than a target. `scope` is how much
+ * of the repetitions is judged; the run that is told is judged in full. */
+struct cs_repeated_run cs_run_repeat(struct cs_first_run *run, enum cs_judging scope);
 
 #endif

@@ -81,7 +81,7 @@ static struct cs_first_run whole_run(const struct maker *maker, size_t place,
 /* Its typical run, without folders. NULL after Ctrl-C. */
 static struct cs_report *typical_run(const struct maker *maker, struct cs_first_run *run)
 {
-    const struct cs_repeated_run repeated = cs_run_repeat(run);
+    const struct cs_repeated_run repeated = cs_run_repeat(run, CS_JUDGE_SERVICES);
     if (repeated.end.interrupted) {
         return nullptr;
     }

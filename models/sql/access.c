@@ -10,14 +10,8 @@
 /* Without it no query works, though the instance runs on. */
 static bool has_lost_tempdb(const struct cs_world *w, int instance)
 {
-    CS_EACH_DATABASE(d, w, instance)
-    {
-        if (w->design->sql.databases[d].is_tempdb &&
-            w->databases[d].state == CS_DB_RECOVERY_PENDING) {
-            return true;
-        }
-    }
-    return false;
+    const int tempdb = w->instances[instance].tempdb;
+    return tempdb != CS_NONE && w->databases[tempdb].state == CS_DB_RECOVERY_PENDING;
 }
 
 static bool is_idle(const struct cs_world *w, int resource)

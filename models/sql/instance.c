@@ -13,7 +13,8 @@ static struct cs_instance plain_instance(const struct cs_design *design)
                              .computer = cs_sql_computer(design),
                              .node = CS_NONE,
                              .network_name = cs_sql_network_name(design),
-                             .first_database = CS_DATABASES_MAX};
+                             .first_database = CS_DATABASES_MAX,
+                             .tempdb = CS_NONE};
     if (design->sql.n_groups > 0) {
         const struct cs_availability_group *first = design->sql.groups;
         it.deployment = &cs_sql_on_node;
@@ -28,8 +29,9 @@ void cs_instances_index(struct cs_world *w, struct cs_arena *arena)
     const struct cs_sql *sql = &w->design->sql;
     struct cs_instance *all = CS_NEW_ARRAY(arena, struct cs_instance, (size_t)sql->n_groups + 1);
     for (int g = 0; g < sql->n_groups; g++) {
-        all[g] = (struct cs_instance){&cs_sql_clustered, sql->groups[g].resource, CS_NONE,
-                                      CS_NONE,           sql->groups[g].listener, CS_DATABASES_MAX};
+        all[g] = (struct cs_instance){
+            &cs_sql_clustered,       sql->groups[g].resource, CS_NONE, CS_NONE,
+            sql->groups[g].listener, CS_DATABASES_MAX,        CS_NONE};
     }
     all[sql->n_groups] = plain_instance(w->design);
     w->instance_of = CS_NEW_ARRAY(arena, int, (size_t)sql->n_databases + 1);
@@ -39,6 +41,7 @@ void cs_instances_index(struct cs_world *w, struct cs_arena *arena)
         w->instance_of[d] = instance;
         w->next_database[d] = all[instance].first_database;
         all[instance].first_database = (uint32_t)d;
+        all[instance].tempdb = sql->databases[d].is_tempdb ? d : all[instance].tempdb;
     }
     bool has_plain = sql->n_groups == 0 ? sql->present
                                         : all[sql->n_groups].first_database != CS_DATABASES_MAX;

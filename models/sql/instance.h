@@ -25,6 +25,7 @@ struct cs_instance {
     int resource, computer, node; /* that it rests on; CS_NONE */
     int network_name;        /* resource under which it is found; CS_NONE: its machine's name */
     uint32_t first_database; /* the others follow in w->next_database */
+    int tempdb;              /* among them; CS_NONE */
 };
 
 #define CS_EACH_DATABASE(d, w, instance)                                                           \

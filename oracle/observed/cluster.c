@@ -60,7 +60,7 @@ const char *cs_ow_prop_text(enum cs_ow_prop prop)
 void cs_told_attach(struct cs_observed *world, const struct cs_trace *trace)
 {
     world->trace = trace;
-    for (size_t i = 0; i < trace->count; i++) {
+    for (size_t i = trace->inherited; i < trace->count; i++) {
         world->told[trace->records[i].kind] |= trace->records[i].t_us > 0;
     }
 }

@@ -5,7 +5,7 @@
 
 #include "sim/base/map.h"
 
-enum { EXPECTED = 128, RECENT = 1024 };
+enum { EXPECTED = 128, RECENT = 4096 };
 
 struct cs_names {
     struct cs_arena *arena;

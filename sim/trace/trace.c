@@ -24,12 +24,20 @@ static void grow(struct cs_trace *trace)
                                   sizeof *trace->places);
 }
 
+struct cs_trace *cs_trace_resume(struct cs_arena *arena, struct cs_trace *base)
+{
+    struct cs_trace *trace = CS_COPY_ARRAY(arena, base, 1);
+    trace->arena = arena;
+    return trace;
+}
+
 struct cs_trace *cs_trace_continue(struct cs_arena *arena, const struct cs_trace *head)
 {
-    struct cs_trace *trace = CS_NEW(arena, struct cs_trace);
-    *trace = *head;
+    struct cs_trace *trace = CS_COPY_ARRAY(arena, head, 1);
     trace->arena = arena;
     trace->names = cs_names_extend(arena, head->names);
+    trace->origin = head->records;
+    trace->inherited = head->count;
     grow(trace);
     return trace;
 }

@@ -38,14 +38,21 @@ struct cs_trace {
     struct cs_digests digests;
     bool without_digests; /* set before the first record: nobody will ask for them */
     struct cs_names *names; /* equal texts are stored once: compare them by pointer */
+    /* Of a continued trace: its first `inherited` records are copies of these declarations. */
+    const struct cs_record *origin;
+    size_t inherited;
 };
 
 /* An empty trace whose memory is `arena`'s. */
 struct cs_trace *cs_trace_new(struct cs_arena *arena);
 
-/* A trace that begins with the records of `head`, and shares their texts. `head` must outlive it
+/* A trace that begins with the records of `head`, which only declare, and shares their texts. `head` must outlive it
  * and must not grow any more; it is only read, so several threads may continue it. */
 struct cs_trace *cs_trace_continue(struct cs_arena *arena, const struct cs_trace *head);
+
+/* The same without a copy: the new records and texts go into `base`, which
+ * cs_trace_continue has made. So the trace holds only until `base` is resumed again. */
+struct cs_trace *cs_trace_resume(struct cs_arena *arena, struct cs_trace *base);
 
 /* A sink (argument: struct cs_trace *) that keeps a copy of each record. */
 void cs_trace_add(void *trace, const struct cs_record *record);

@@ -197,8 +197,11 @@ static bool has_chance(const struct finding *f, const struct cs_found_architectu
         const int faults = hoped_faults(f->target_limits, hope, other);
         const bool is_no_better = faults > score.faults ||
                                   (faults == score.faults && score.is_settled);
+        const bool loses_by_types = !f->wants_all && hope != nullptr && faults == score.faults &&
+                                    cs_misses_more_types(f->target_limits, hope->limit_verdicts,
+                                                         other->limit_verdicts);
         if (!other->is_over_budget) {
-            can_win &= faults <= score.faults &&
+            can_win &= faults <= score.faults && !loses_by_types &&
                        (!is_no_better || cs_prices_compare(&estimate, &other->estimate) <= 0);
         }
         can_be_named &= &others[i] == f->architectures->present

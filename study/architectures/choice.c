@@ -68,6 +68,20 @@ static int types_missed(const struct cs_limit_verdict *verdict)
     return count;
 }
 
+bool cs_misses_more_types(const struct cs_judged_limits *limits, const struct cs_limit_verdict *own,
+                          const struct cs_limit_verdict *other)
+{
+    int more = 0;
+    bool is_unsettled = false;
+    for (size_t g = 0; g < limits->count; g++) {
+        if (limits->list[g].kind != CS_LIMIT_AVAILABILITY) {
+            more += types_missed(&own[g]) - types_missed(&other[g]);
+            is_unsettled |= is_deciding(limits, g) && own[g].result == CS_TARGET_MISSED;
+        }
+    }
+    return is_unsettled && more > 0;
+}
+
 /* `decides` is by limit. */
 static struct rank rank_of(const struct cs_contender *it, const bool *decides, size_t i)
 {

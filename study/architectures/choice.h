@@ -31,6 +31,12 @@ struct cs_architecture_score {
 struct cs_architecture_score cs_score_of(const struct cs_judged_limits *limits,
                                          const struct cs_limit_verdict *verdicts);
 
+/* Whether a design with the verdicts `own` ranks below one with `other` if it has as many faults,
+ * whatever their downtimes and prices: it misses a deciding limit, and more types of failure make
+ * it miss its limits. */
+bool cs_misses_more_types(const struct cs_judged_limits *limits, const struct cs_limit_verdict *own,
+                          const struct cs_limit_verdict *other);
+
 /* Sets the choice, its reason and the input to measure in `result`, and the chance of each
  * architecture. There is at least one contender. */
 void cs_architectures_choose(struct cs_arena *arena, const struct cs_contender *contenders,

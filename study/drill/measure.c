@@ -169,13 +169,13 @@ struct samples {
     unsigned *courses; /* [series][run] */
 };
 
-static void take_run(void *context, size_t run, const struct cs_story *story,
+static void take_run(void *context, size_t run, const struct cs_trace *trace,
                      const struct cs_judgement *judgement)
 {
     (void)judgement;
     const struct samples *samples = context;
     const struct cs_measurement *measurement = samples->measurement;
-    const struct cs_outages *outages = cs_outages_find(story);
+    const struct cs_outages *outages = cs_outages_find(cs_story_new(trace->arena, trace));
     for (size_t i = 0; i < measurement->n_services; i++) {
         const struct cs_served *served = cs_served_used(
             cs_served_find(outages, measurement->services[i].series->subject));
@@ -237,7 +237,6 @@ static bool simulate(struct cs_arena *arena, struct cs_measurement *measurement,
         .scenario = as_performed(arena, measurement, scenario),
         .options = {.seed = scenario->seed, .event_limit = CS_SIMULATOR_EVENTS},
         .count = runs,
-        .rules = CS_EXPECTED_RULES,
         .take = take_run,
         .context = &samples};
     if (cs_repeat(workers, &repetition).taken < runs) {

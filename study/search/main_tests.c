@@ -3,9 +3,9 @@
 
 #include <stdlib.h>
 
-#include "oracle/oracle.h"
 #include "study/advice/trials.h"
 #include "study/repeat.h"
+#include "study/replications.h"
 #include "study/suite/tests.h"
 
 enum { FEW_RUNS = 5 };
@@ -27,17 +27,18 @@ struct testing {
 
 /* Runs the test FEW_RUNS times. More runs follow only while none has missed a target but an outage
  * a third longer would. That margin is assumed, as in the screening. */
-static struct outcome outcome_of(const struct cs_scenario *scenario)
+static struct outcome outcome_of(struct cs_arena *arena, const struct cs_scenario *scenario)
 {
     const struct cs_run_options options = {
         .seed = scenario->seed, .until = scenario->until, .event_limit = CS_TEST_EVENTS};
+    const struct cs_replications runs = cs_replications_of(arena, scenario, options);
+    struct cs_replicator *replicator = cs_replicator_new(&runs, CS_JUDGE_TARGETS);
     cs_time longest[FEW_RUNS] = {};
     size_t early_misses = 0;
     bool misses = false, is_near = false;
     for (uint32_t run = 0; run < FEW_RUNS || (is_near && !misses && run < CS_RUNS_DEFAULT); run++) {
-        struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
-        const struct cs_judgement *judgement = cs_oracle_judge(
-            arena, cs_trial_story(arena, scenario, options, run)->trace);
+        const struct cs_judgement *judgement =
+            cs_replicate(replicator, options.seed, run).judgement;
         bool is_missed = false;
         for (size_t i = 0; i < judgement->expectation_count; i++) {
             const struct cs_expect_verdict *it = &judgement->expectations[i];
@@ -51,8 +52,8 @@ static struct outcome outcome_of(const struct cs_scenario *scenario)
         }
         misses |= is_missed;
         early_misses += is_missed && run < FEW_RUNS;
-        cs_arena_free(arena);
     }
+    cs_replicator_free(replicator);
     qsort(longest, FEW_RUNS, sizeof *longest, cs_compare_times);
     return (struct outcome){misses, 2 * early_misses > FEW_RUNS, longest[FEW_RUNS / 2]};
 }
@@ -93,7 +94,7 @@ static const void *run_trial(void *context, size_t job, struct cs_arena *arena)
     }
     it->outcome = test == nullptr
                       ? testing->before[it->test]
-                      : outcome_of(cs_source_scenario(arena, test, CS_NO_CHANGES, nullptr));
+                      : outcome_of(arena, cs_source_scenario(arena, test, CS_NO_CHANGES, nullptr));
     return nullptr;
 }
 

@@ -197,7 +197,12 @@ static const struct cs_combination *combination_of(const struct cs_ends *ends, s
             }
         }
     }
-    if (is_printed && found < limits->count && !search->effort.has_all_runs) {
+    const bool needs_all_runs = is_printed && found < limits->count && !search->effort.has_all_runs;
+    const struct cs_confirmed *confirmed = cs_confirmed_of(search, stage.screened->set);
+    if (needs_all_runs && confirmed != nullptr) {
+        verdicts = cs_verdicts_copy(search->arena, confirmed->combination->limit_verdicts,
+                                    limits->count);
+    } else if (needs_all_runs) {
         struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
         const struct cs_evaluation *exact = cs_evaluate(
             scratch, search->evaluator, search->upgrades->source,

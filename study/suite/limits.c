@@ -88,12 +88,11 @@ struct times {
     cs_time pending[CS_TEST_RUNS]; /* time of a pending event that leaves the run undecided */
 };
 
-static void take_times(void *context, size_t run, const struct cs_story *story,
+static void take_times(void *context, size_t run, const struct cs_trace *trace,
                        const struct cs_judgement *judgement)
 {
     enum { UNDECIDED = 4 }; /* the exit status */
     struct times *times = context;
-    const struct cs_trace *trace = story->trace;
     for (size_t i = trace->count - 1; judgement->exit_status == UNDECIDED && i-- > 0 &&
                                       cs_same_text(trace->records[i].what, CS_NOTE_PENDING);) {
         const cs_time at = trace->records[i].value;
@@ -185,7 +184,7 @@ static enum cs_test_end measure(struct cs_test_draft *draft, const struct cs_tes
         .options = {.seed = 1, .is_unexplained = true, .event_limit = CS_TEST_EVENTS},
         .count = CS_TEST_RUNS,
         .varies_seed = true,
-        .rules = CS_EXPECTED_RULES,
+        .scope = CS_JUDGE_SERVICES,
         .take = take_times,
         .context = times};
     return cs_repeat(workers, &runs).interrupted ? CS_TEST_INTERRUPTED : CS_TEST_WRITTEN;

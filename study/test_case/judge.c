@@ -205,7 +205,7 @@ static const struct cs_judgement *judgement_of(const struct cs_running *run)
                         .until = run->scenario->until,
                         .event_limit = run->rules->max_events},
             .count = CS_RUNS_DEFAULT,
-            .rules = CS_EXPECTED_RULES,
+            .scope = CS_JUDGE_TARGETS,
             .first = judgement,
             .arena = run->arena};
         (void)cs_repeat(&cs_serial_workers, &repetition);

@@ -311,7 +311,7 @@ sub mutate_file {
         }
         $i = $end;
     }
-    spill("$out/" . flat($file), $result . join("\n", @lines[$kept .. $#lines]));
+    spill("$out/models/" . ($file =~ s{^models/}{}r =~ tr{/}{_}r), $result . join("\n", @lines[$kept .. $#lines]));
     if ($text =~ /MACHINE_DEF\s+"(.*?)".*?MACHINE_NAME\s+"(.*?)"/s) {
         mutate_table($1, $2);
     }
@@ -356,12 +356,8 @@ for my $line (split(/\n/, slurp("$source/tests/mutation/scope.txt"))) {
     $scope{$file}{$_} = 1 for @names;
 }
 read_guards();
-my %at;
 for my $path (sort glob("$source/models/{*,*/*}.c")) {
     my $file = substr($path, length($source) + 1);
-    my $other = $at{flat($file)};
-    die "$file has the name of $other\n" if defined $other;
-    $at{flat($file)} = $file;
     mutate_file($file);
 }
 for my $file (sort keys %scope) {
