@@ -177,6 +177,12 @@ struct cs_reach {
 
 enum { CS_SEVERAL = -2 }; /* beside CS_NONE and a place */
 
+/* Adds a place to CS_NONE, CS_SEVERAL or one place. */
+static inline void cs_add_place(int16_t *places, int place)
+{
+    *places = (int16_t)(*places == CS_NONE || *places == place ? place : CS_SEVERAL);
+}
+
 /* One target on one machine (actions/defects.h). The masks are of enum cs_defect. */
 struct cs_slot_run {
     uint8_t defects;
@@ -202,6 +208,8 @@ struct cs_globals {
     bool pending;                /* the authority still arbitrates: roles are not moved */
     uint16_t news;               /* enum cs_news … */
     int16_t stale;               /* … and the component in w->stale; CS_NONE, CS_SEVERAL */
+    int16_t stale_role;          /* that is marked `stale`; CS_NONE, CS_SEVERAL */
+    int16_t renamed_role;        /* whose names or addresses have changed; CS_NONE, CS_SEVERAL */
     bool replicas_rest;          /* only XProtect has changed since a look at them found nothing */
     uint8_t cameras;             /* as cs_cameras_look saw them last */
     bool witness_failed;         /* the share or blob is gone */

@@ -52,7 +52,8 @@ void cs_world_reset(struct cs_world *w, uint64_t seed, uint32_t replication)
     cs_kernel_clear(&w->kernel);
     memset(w->g, 0, w->bytes - cs_kernel_bytes(&w->kernel));
     w->g->stepped_at = -1;
-    w->g->stale = CS_NONE;
+    w->g->stale = w->g->stale_role = CS_NONE;
+    w->g->renamed_role = CS_SEVERAL;
     cs_tell_news(w, CS_NEWS_OF_SOFTWARE);
     w->g->chance = cs_world_stream(seed, replication, w->names.cluster, "votes");
     cs_properties_reset(w);
@@ -67,6 +68,18 @@ void cs_world_restore(struct cs_world *w, const void *copy)
     memcpy(w->g, (const char *)copy + kernel, w->bytes - kernel);
 }
 
+static void show_roles(struct cs_world *w)
+{
+    const int only = w->eager ? CS_SEVERAL : w->g->stale_role;
+    w->g->stale_role = CS_NONE;
+    const int end = only == CS_SEVERAL ? w->design->n_groups : only + 1;
+    for (int g = only < 0 ? 0 : only; g < end; g++) {
+        if (w->groups[g].stale || w->eager) {
+            cs_group_show(w, g);
+        }
+    }
+}
+
 /* What follows from the states is looked at once they are all changed. */
 static void look_at_cluster(struct cs_world *w)
 {
@@ -77,10 +90,8 @@ static void look_at_cluster(struct cs_world *w)
         cs_network_states(w);
         cs_second_look(w);
     }
-    for (int g = 0; (news & CS_NEWS_ROLES) != 0 && g < w->design->n_groups; g++) {
-        if (w->groups[g].stale || w->eager) {
-            cs_group_show(w, g);
-        }
+    if ((news & CS_NEWS_ROLES) != 0) {
+        show_roles(w);
     }
     cs_drain_all(w);
 }

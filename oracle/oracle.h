@@ -29,6 +29,11 @@ void cs_oracle_free(struct cs_oracle *oracle); /* NULL is allowed */
 const struct cs_judgement *cs_oracle_judge_rest(struct cs_oracle *oracle,
                                                 const struct cs_trace *trace);
 
+/* A copy in the arena that refers to `trace`, whose records are numbered as those that were judged.
+ */
+struct cs_judgement *cs_judgement_copy(struct cs_arena *arena, const struct cs_judgement *judgement,
+                                       const struct cs_trace *trace);
+
 /* The number of rules, and the rule `index` of them (0 …), NULL past the end; static. */
 size_t cs_oracle_rule_count(void);
 const struct cs_rule *cs_oracle_rule(size_t index);

@@ -52,7 +52,7 @@ const struct cs_control_rooms *cs_control_rooms_try(struct cs_arena *arena,
         return nullptr;
     }
     struct cs_control_rooms *rooms = CS_NEW(arena, struct cs_control_rooms);
-    rooms->workstation = design->computers[open.computer].name;
+    rooms->workstation = cs_arena_strdup(arena, design->computers[open.computer].name);
     rooms->count = (size_t)open.n_places;
     rooms->list = CS_NEW_ARRAY(arena, struct cs_control_room, rooms->count);
     for (size_t i = 0; i < rooms->count; i++) {
@@ -67,7 +67,7 @@ const struct cs_control_rooms *cs_control_rooms_try(struct cs_arena *arena,
         const struct cs_story *story = cs_story_new(scratch, its);
         rooms->list[i] = cs_control_room_of(story, cs_outages_find(story),
                                             cs_oracle_judge(scratch, its), rooms->workstation);
-        rooms->list[i].place = name_of(design, open.places[i]);
+        rooms->list[i].place = cs_arena_strdup(arena, name_of(design, open.places[i]));
         cs_arena_free(scratch);
     }
     return rooms;

@@ -200,7 +200,7 @@ const struct cs_report *cs_plan_of_design(struct cs_arena *arena, const struct c
     const struct cs_run_options run = {.until = 1, .sink = cs_trace_add, .sink_argument = trace};
     (void)cs_run(arena, &nothing, &run, nullptr);
     struct cs_report *plan = CS_NEW(arena, struct cs_report);
-    struct cs_story *story = cs_story_new(arena, cs_trace_without_folders(trace));
+    struct cs_story *story = cs_story_new(arena, cs_trace_without_folders(arena, trace));
     story->language = cover->language;
     *plan = (struct cs_report){.story = story, .cover = cover};
     return plan;

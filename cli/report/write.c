@@ -124,8 +124,9 @@ struct cs_report cs_report_of_run(const struct cs_trace *trace, const struct cs_
 
 struct cs_report cs_report_to_send(const struct cs_report *report)
 {
-    struct cs_report sent = cs_report_of_run(cs_trace_without_folders(report->story->trace),
-                                             report->cover, report->judgement, report->replay);
+    struct cs_report sent = cs_report_of_run(
+        cs_trace_without_folders(report->story->trace->arena, report->story->trace), report->cover,
+        report->judgement, report->replay);
     sent.replay = cs_command_without_folders(report->story->arena, report->replay);
     sent.label = report->label;
     return sent;

@@ -5,6 +5,7 @@
 #include "cli/outputs.h"
 #include "cli/run/repetitions.h"
 #include "cli/workers.h"
+#include "reports/language/folders.h"
 #include "scenarios/src/edit/placeholders.h"
 #include "study/control_room.h"
 #include "study/suite/earlier.h"
@@ -29,11 +30,10 @@ static void show(const struct maker *maker, const char *what, size_t place)
 
 /* The first run of a test; with --seeds, that of the scenario's own seed. Its scenario is NULL if
  * the file can no longer be read. */
-static struct cs_first_run first_run(const struct maker *maker, size_t place,
-                                     const struct cs_source *source, cs_time longer)
+static struct cs_first_run first_run(struct cs_arena *arena, const struct maker *maker,
+                                     size_t place, const struct cs_source *source, cs_time longer)
 {
     const struct cs_planned *planned = &maker->order->plan->cases[place];
-    struct cs_arena *arena = maker->made->arenas[place];
     struct cs_first_run run = {
         .threads = maker->order->threads,
         .source = source,
@@ -65,31 +65,33 @@ static bool ends_in_outage(const struct cs_trace *trace)
 
 /* A test may end while a design waits for a retry or a failback. It then goes on, unless it would
  * end in an outage. */
-static struct cs_first_run whole_run(const struct maker *maker, size_t place,
-                                     const struct cs_source *source)
+static struct cs_first_run whole_run(struct cs_arena *arena, const struct maker *maker,
+                                     size_t place, const struct cs_source *source)
 {
-    const struct cs_first_run run = first_run(maker, place, source, 0);
+    const struct cs_first_run run = first_run(arena, maker, place, source, 0);
     if (run.scenario == nullptr ||
         !(cs_same_text(run.trace->records[run.trace->count - 2].what, CS_NOTE_PENDING) ||
           ends_in_outage(run.trace))) {
         return run;
     }
-    const struct cs_first_run longer = first_run(maker, place, source, CS_DAY);
+    const struct cs_first_run longer = first_run(arena, maker, place, source, CS_DAY);
     return ends_in_outage(longer.trace) ? run : longer;
 }
 
-/* Its typical run, without folders. NULL after Ctrl-C. */
-static struct cs_report *typical_run(const struct maker *maker, struct cs_first_run *run)
+/* Its typical run, without folders. It is the arena's, and needs nothing of `run`. NULL after
+ * Ctrl-C. */
+static struct cs_report *typical_run(struct cs_arena *arena, const struct maker *maker,
+                                     struct cs_first_run *run)
 {
     const struct cs_repeated_run repeated = cs_run_repeat(run, CS_JUDGE_SERVICES);
     if (repeated.end.interrupted) {
         return nullptr;
     }
-    const struct cs_report own = cs_report_of_run(run->trace, &maker->order->wish->cover,
-                                                  repeated.judgement, "");
-    struct cs_report *sent = CS_NEW(run->trace->arena, struct cs_report);
-    *sent = cs_report_to_send(&own);
-    sent->spread = repeated.spread;
+    const struct cs_trace *trace = cs_trace_without_folders(arena, run->trace);
+    struct cs_report *sent = CS_NEW(arena, struct cs_report);
+    *sent = cs_report_of_run(trace, &maker->order->wish->cover,
+                             cs_judgement_copy(arena, repeated.judgement, trace), "");
+    sent->spread = repeated.spread == nullptr ? nullptr : cs_spread_copy(arena, repeated.spread);
     return sent;
 }
 
@@ -109,19 +111,18 @@ static bool add_test(const struct maker *maker, size_t place, const struct cs_su
     }
     struct cs_arena *arena = maker->made->arenas[place] = cs_arena_new(CS_ARENA_LIMIT);
     const struct cs_load_options options = cs_case_load_options(planned, maker->order->rules);
+    struct cs_arena *scratch = cs_arena_new(CS_ARENA_LIMIT);
     struct cs_first_run run = whole_run(
-        maker, place, cs_source_open(arena, planned->file, CS_SOURCE_SCENARIO, &options));
-    if (run.scenario == nullptr) {
-        return true;
-    }
-    struct cs_report *report = typical_run(maker, &run);
+        scratch, maker, place, cs_source_open(arena, planned->file, CS_SOURCE_SCENARIO, &options));
+    struct cs_report *report = run.scenario == nullptr ? nullptr : typical_run(arena, maker, &run);
     if (report != nullptr) {
         report->control_rooms = cs_control_rooms_try(arena, run.scenario, run.options, run.trace);
         maker->sources[place] = run.source;
-        test->design_title = run.scenario->design->title;
+        test->design_title = cs_arena_strdup(arena, run.scenario->design->title);
         test->run = report;
     }
-    return report != nullptr;
+    cs_arena_free(scratch);
+    return report != nullptr || run.scenario == nullptr;
 }
 
 /* False after Ctrl-C. */
@@ -135,16 +136,18 @@ static bool add_others(const struct maker *maker, const struct cs_source *source
     bool is_whole = true;
     for (size_t i = 0; is_whole && i < made->report.count; i++) {
         struct cs_reported_test *test = &made->report.tests[i];
-        const struct cs_source *same = test->run == nullptr
-                                           ? nullptr
-                                           : cs_counterpart_of(maker->sources[i], own, other);
-        if (same == nullptr) {
+        if (test->run == nullptr) {
             continue;
         }
-        show(maker, "the other design", i);
-        struct cs_first_run run = whole_run(maker, i, same);
-        test->other = typical_run(maker, &run);
-        is_whole = test->other != nullptr;
+        struct cs_arena *scratch = cs_arena_new(CS_ARENA_LIMIT);
+        const struct cs_source *same = cs_counterpart_of(scratch, maker->sources[i], own, other);
+        if (same != nullptr) {
+            show(maker, "the other design", i);
+            struct cs_first_run run = whole_run(scratch, maker, i, same);
+            test->other = typical_run(made->arenas[i], maker, &run);
+            is_whole = test->other != nullptr;
+        }
+        cs_arena_free(scratch);
     }
     return is_whole;
 }

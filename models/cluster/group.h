@@ -10,6 +10,7 @@ void cs_group_show(struct cs_world *w, int group);                       /* emit
 static inline void cs_group_is_stale(struct cs_world *w, int group)
 {
     w->groups[group].stale = true;
+    cs_add_place(&w->g->stale_role, group);
     cs_tell_news(w, CS_NEWS_ROLES);
 }
 int64_t cs_failover_threshold(const struct cs_world *w, int group);

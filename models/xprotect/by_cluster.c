@@ -84,15 +84,26 @@ static int8_t answers_on(const struct cs_world *w, int resource)
 }
 
 /* Half of what is told of names makes no difference to those who look for something there. */
-void cs_cluster_addresses_look(struct cs_world *w)
+static void look_at_addresses(struct cs_world *w, const struct cs_group *role)
 {
-    w->g->news &= (uint16_t)~CS_NEWS_NAMES;
-    for (int r = 0; r < w->design->n_resources; r++) {
+    for (int i = 0; i < role->n_resources; i++) {
+        const int r = role->resources[i];
         int8_t now = (w->attention[r].news & CS_NEWS_NAMES) != 0 ? answers_on(w, r) : CS_NONE;
         if (now != w->resources[r].answers_on) {
             w->resources[r].answers_on = now;
             cs_tell_news(w, CS_NEWS_NAMES);
         }
+    }
+}
+
+void cs_cluster_addresses_look(struct cs_world *w)
+{
+    const int only = w->eager ? CS_SEVERAL : w->g->renamed_role;
+    w->g->renamed_role = CS_NONE;
+    w->g->news &= (uint16_t)~CS_NEWS_NAMES;
+    const int end = only == CS_SEVERAL ? w->design->n_groups : only + 1;
+    for (int g = only < 0 ? 0 : only; g < end; g++) {
+        look_at_addresses(w, &w->design->groups[g]);
     }
 }
 

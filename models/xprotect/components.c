@@ -173,8 +173,7 @@ void cs_components_index(struct cs_world *w, struct cs_arena *arena)
 /* Something has changed about a component. */
 static void tell_component(struct cs_world *w, int component)
 {
-    w->g->stale = (int16_t)(w->g->stale == CS_NONE || w->g->stale == component ? component
-                                                                               : CS_SEVERAL);
+    cs_add_place(&w->g->stale, component);
     cs_set_put(w->stale, component, true);
 }
 
@@ -182,6 +181,9 @@ void cs_resource_noticed(struct cs_world *w, int resource)
 {
     struct cs_attention to = w->attention[resource];
     cs_tell_news(w, to.news);
+    if ((to.news & CS_NEWS_NAMES) != 0) {
+        cs_add_place(&w->g->renamed_role, w->design->resources[resource].group);
+    }
     if (to.component != CS_NONE) {
         tell_component(w, to.component);
     }

@@ -118,21 +118,25 @@ static const char *without_folders(struct cs_arena *arena, const char *lines)
     return cs_text_keep(arena, &out);
 }
 
-const struct cs_trace *cs_trace_without_folders(const struct cs_trace *trace)
+const struct cs_trace *cs_trace_without_folders(struct cs_arena *arena,
+                                                const struct cs_trace *trace)
 {
-    struct cs_trace *copy = cs_trace_new(trace->arena);
+    struct cs_trace *copy = cs_trace_new(arena);
+    copy->without_digests = true;
+    cs_trace_reserve(copy, trace->count);
     for (size_t i = 0; i < trace->count; i++) {
         struct cs_record record = trace->records[i];
         if (record.kind == CS_KIND_RUN_BEGIN) {
             record.to = cs_file_name(record.to);
-            record.from = without_folders(trace->arena, record.from);
+            record.from = without_folders(arena, record.from);
         } else if (record.kind == CS_KIND_SET && cs_same_text(record.rule, "given")) {
             record.from = record.from != nullptr && strncmp(record.from, "--", 2) == 0
-                              ? without_folders(trace->arena, record.from)
+                              ? without_folders(arena, record.from)
                               : cs_file_name(record.from);
         }
         cs_trace_add(copy, &record);
     }
     copy->digests = trace->digests;
+    copy->without_digests = false;
     return copy;
 }

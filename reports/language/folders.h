@@ -14,6 +14,7 @@ const char *cs_file_name(const char *path);
 const char *cs_command_without_folders(struct cs_arena *arena, const char *command);
 
 /* A copy of the trace whose records name files without folders. Its digests are the original's. */
-const struct cs_trace *cs_trace_without_folders(const struct cs_trace *trace);
+const struct cs_trace *cs_trace_without_folders(struct cs_arena *arena,
+                                                const struct cs_trace *trace);
 
 #endif

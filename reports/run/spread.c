@@ -269,6 +269,34 @@ void cs_spread_close(struct cs_spread *spread, size_t count)
     }
 }
 
+static void copy_texts(struct cs_arena *arena, struct cs_spread_end *end)
+{
+    end->still_out = cs_arena_strdup(arena, end->still_out);
+    end->returned = cs_arena_strdup(arena, end->returned);
+    end->lost = cs_arena_strdup(arena, end->lost);
+}
+
+struct cs_spread *cs_spread_copy(struct cs_arena *arena, const struct cs_spread *spread)
+{
+    struct cs_spread *copy = CS_COPY_ARRAY(arena, spread, 1);
+    copy->arena = arena;
+    copy->command = cs_arena_strdup(arena, spread->command);
+    copy->services = CS_COPY_ARRAY(arena, spread->services, spread->n_services);
+    copy->ends = CS_COPY_ARRAY(arena, spread->ends, spread->n_ends);
+    for (size_t i = 0; i < copy->n_services; i++) {
+        struct cs_spread_service *it = &copy->services[i];
+        it->id = cs_arena_strdup(arena, it->id);
+        it->name = cs_arena_strdup(arena, it->name);
+        it->times = it->alike < i ? copy->services[it->alike].times
+                                  : CS_COPY_ARRAY(arena, it->times, spread->count);
+    }
+    copy_texts(arena, &copy->own);
+    for (size_t i = 0; i < copy->n_ends; i++) {
+        copy_texts(arena, &copy->ends[i]);
+    }
+    return copy;
+}
+
 const struct cs_spread_time *cs_spread_longest(struct cs_arena *arena,
                                                const struct cs_spread *spread,
                                                const struct cs_spread_service *service)

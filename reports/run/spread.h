@@ -66,6 +66,9 @@ void cs_spread_tell(struct cs_spread *spread, const struct cs_report *run);
 /* Counts the first `count` runs, at least 2: the others were not made. */
 void cs_spread_close(struct cs_spread *spread, size_t count);
 
+/* A copy in the arena, after cs_spread_close. */
+struct cs_spread *cs_spread_copy(struct cs_arena *arena, const struct cs_spread *spread);
+
 /* The service's `times` in the arena, with the longest outage of each run as `out`, sorted. */
 const struct cs_spread_time *cs_spread_longest(struct cs_arena *arena,
                                                const struct cs_spread *spread,

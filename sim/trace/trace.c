@@ -15,13 +15,18 @@ struct cs_trace *cs_trace_new(struct cs_arena *arena)
     return trace;
 }
 
-static void grow(struct cs_trace *trace)
+void cs_trace_reserve(struct cs_trace *trace, size_t room)
 {
-    trace->room = trace->count < FIRST_ROOM / 2 ? FIRST_ROOM : trace->count * 2;
+    trace->room = room;
     trace->records = cs_arena_grow(trace->arena, trace->records, trace->count, trace->room,
                                    sizeof *trace->records);
     trace->places = cs_arena_grow(trace->arena, trace->places, trace->numbered, trace->room,
                                   sizeof *trace->places);
+}
+
+static void grow(struct cs_trace *trace)
+{
+    cs_trace_reserve(trace, trace->count < FIRST_ROOM / 2 ? FIRST_ROOM : trace->count * 2);
 }
 
 struct cs_trace *cs_trace_resume(struct cs_arena *arena, struct cs_trace *base)

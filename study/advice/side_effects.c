@@ -8,6 +8,7 @@
 #include "campaign/measure.h"
 #include "reports/language/language.h"
 #include "reports/language/numbers.h"
+#include "study/advice/candidates.h"
 #include "study/evaluation/causes.h"
 #include "study/evaluation/failures/classes.h"
 #include "study/evaluation/failures/difference.h"
@@ -24,7 +25,9 @@ struct failing {
 };
 
 struct test {
-    const struct cs_design *design;
+    const struct cs_design *design; /* NULL: that of the source with the changes */
+    const struct cs_source *source;
+    struct cs_changes changes;
     struct cs_side_effects result;
     struct test *next;
 };
@@ -73,7 +76,11 @@ static struct test *test_at(const struct cs_side_effect_tests *tests, size_t pla
 static const void *run_failures(void *context, size_t job, struct cs_arena *arena)
 {
     const struct cs_side_effect_tests *tests = context;
-    const struct cs_design *design = test_at(tests, job)->design;
+    const struct test *test = test_at(tests, job);
+    const struct cs_design *design = test->design != nullptr
+                                         ? test->design
+                                         : cs_source_design(arena, test->source, test->changes,
+                                                            nullptr);
     struct failing *changed = CS_NEW(arena, struct failing);
     changed->bench = (struct cs_bench){.arena = arena, .scenario = tests->baseline.bench.scenario};
     changed->bench.scenario.design = design;
@@ -260,7 +267,7 @@ static bool compare(void *context, size_t job, const void *result)
     const struct failing *changed = result;
     const struct cs_catalogue *catalogue = changed->catalogue;
     struct cs_side_effects *effects = &test_at(tests, job)->result;
-    struct cs_side_effect *list = CS_NEW_ARRAY(tests->arena, struct cs_side_effect,
+    struct cs_side_effect *list = CS_NEW_ARRAY(changed->bench.arena, struct cs_side_effect,
                                                catalogue->count + 1);
     if (tests->baseline.catalogue == nullptr) {
         list_failures(&tests->baseline);
@@ -271,10 +278,10 @@ static bool compare(void *context, size_t job, const void *result)
     }
     cs_bench_close(changed->runs->bench);
     qsort(list, effects->count, sizeof *list, by_gravity);
-    effects->list = list;
+    effects->list = CS_COPY_ARRAY(tests->arena, list, effects->count);
     effects->tested = changed->tested;
     effects->watch = CS_SIDE_EFFECT_WATCH;
-    bool stops = stops_recorders(test_at(tests, job)->design) &&
+    bool stops = stops_recorders(changed->bench.scenario.design) &&
                  !stops_recorders(tests->baseline.bench.scenario.design);
     effects->text = effects->count == 0 && stops
                         ? cs_language_find("en")->texts[CS_T_ADVICE_NOTHING_ELSE_WORSE]
@@ -307,19 +314,31 @@ struct cs_side_effect_tests *cs_side_effect_tests_new(struct cs_arena *arena,
     return tests;
 }
 
-const struct cs_side_effects *cs_side_effects_ask(struct cs_side_effect_tests *tests,
-                                                  const struct cs_design *changed)
+static const struct cs_side_effects *ask(struct cs_side_effect_tests *tests, struct test test)
 {
     struct test **place = &tests->first;
-    while (*place != nullptr && (*place)->design != changed) {
+    while (*place != nullptr &&
+           ((*place)->design != test.design || !cs_same_changes((*place)->changes, test.changes))) {
         place = &(*place)->next;
     }
     if (*place == nullptr) {
-        *place = CS_NEW(tests->arena, struct test);
-        (*place)->design = changed;
+        *place = CS_COPY_ARRAY(tests->arena, &test, 1);
         tests->count++;
     }
     return &(*place)->result;
+}
+
+const struct cs_side_effects *cs_side_effects_ask(struct cs_side_effect_tests *tests,
+                                                  const struct cs_design *changed)
+{
+    return ask(tests, (struct test){.design = changed});
+}
+
+const struct cs_side_effects *cs_side_effects_ask_about(struct cs_side_effect_tests *tests,
+                                                        const struct cs_source *source,
+                                                        struct cs_changes changes)
+{
+    return ask(tests, (struct test){.source = source, .changes = changes});
 }
 
 bool cs_side_effects_find(struct cs_side_effect_tests *tests, const struct cs_workers *workers)

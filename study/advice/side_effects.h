@@ -3,6 +3,7 @@
 #ifndef CS_STUDY_ADVICE_SIDE_EFFECTS_H
 #define CS_STUDY_ADVICE_SIDE_EFFECTS_H
 
+#include "scenarios/src/reader/source.h"
 #include "study/advice/result.h"
 #include "study/batch.h"
 #include "study/faults/catalogue.h"
@@ -21,6 +22,12 @@ struct cs_side_effect_tests *cs_side_effect_tests_new(struct cs_arena *arena,
 /* Adds a changed design, unless it is there. The result is empty until cs_side_effects_find. */
 const struct cs_side_effects *cs_side_effects_ask(struct cs_side_effect_tests *tests,
                                                   const struct cs_design *changed);
+
+/* The same for the source's design with changes that are possible. It is loaded only while it is
+ * tested; source and changes must live until then. */
+const struct cs_side_effects *cs_side_effects_ask_about(struct cs_side_effect_tests *tests,
+                                                        const struct cs_source *source,
+                                                        struct cs_changes changes);
 
 /* Fills all results; call it once. False when the user interrupted it. */
 [[nodiscard]] bool cs_side_effects_find(struct cs_side_effect_tests *tests,

@@ -15,15 +15,15 @@
 
 enum {
     CANDIDATES = 24,
-    OPEN_MOST = 8,   /* changed designs with a simulator: that of a large one takes megabytes */
+    OPEN_MOST = 8,   /* changed designs in memory: a large one takes megabytes */
     REPLICATIONS = 3 /* in each of which a change must help: it may only have shifted the timing */
 };
 
 /* The design with a change. */
 struct design {
     struct cs_changes changes;
-    /* Its design is NULL if the change can't be made. Its arena is NULL while it is closed. */
-    struct cs_bench bench;
+    bool is_impossible;
+    struct cs_bench bench; /* its arena has the design, and is NULL while that is closed */
     const struct cs_catalogue *catalogue; /* of that arena */
     bool is_reviewed;
     struct cs_review_change review;
@@ -32,7 +32,7 @@ struct design {
 
 struct advisor {
     struct cs_arena *arena;   /* of the result */
-    struct cs_arena *scratch; /* of the designs */
+    struct cs_arena *scratch; /* of the search for advice */
     const struct cs_source *source;
     const struct cs_weak_search *search;
     const struct cs_weak_points *points;
@@ -67,14 +67,23 @@ static void close_design(struct design *design)
     }
 }
 
-static void open_design(struct design *design)
+static void open_design(const struct advisor *advisor, struct design *design)
 {
     struct cs_bench *bench = &design->bench;
-    if (bench->arena == nullptr && bench->scenario.design != nullptr) {
-        bench->arena = cs_arena_new(CS_MEMORY_MOST);
-        design->catalogue = cs_catalogue_of(bench->arena, bench->scenario.design);
-        bench->room = 2 * design->catalogue->most_steps;
+    if (bench->arena != nullptr || design->is_impossible) {
+        return;
     }
+    *bench = (struct cs_bench){.arena = cs_arena_new(CS_MEMORY_MOST),
+                               .scenario = advisor->own.scenario};
+    bench->scenario.design = cs_source_design(bench->arena, advisor->source, design->changes,
+                                              nullptr);
+    design->is_impossible = bench->scenario.design == nullptr;
+    if (design->is_impossible) {
+        close_design(design);
+        return;
+    }
+    design->catalogue = cs_catalogue_of(bench->arena, bench->scenario.design);
+    bench->room = 2 * design->catalogue->most_steps;
 }
 
 /* It becomes the first of the list, whose last are closed. */
@@ -88,9 +97,6 @@ static struct design *design_with(struct advisor *advisor, struct cs_changes cha
     if (design == nullptr) {
         design = CS_NEW(advisor->scratch, struct design);
         design->changes = changes;
-        design->bench.scenario = advisor->own.scenario;
-        design->bench.scenario.design = cs_source_design(advisor->scratch, advisor->source, changes,
-                                                         nullptr);
     }
     *place = design->next;
     design->next = advisor->changed;
@@ -101,7 +107,7 @@ static struct design *design_with(struct advisor *advisor, struct cs_changes cha
             close_design(it);
         }
     }
-    open_design(design);
+    open_design(advisor, design);
     return design;
 }
 
@@ -200,7 +206,6 @@ static bool try_change(struct advisor *advisor, const struct row *row, struct cs
     if (!find_runs(advisor, design, row, &changed)) {
         return false;
     }
-    trial->scenario = &design->bench.scenario;
     *trial->downtime = cs_outcome_in(&changed, 0, outage->service->id);
     trial->gain = outage->downtime - trial->downtime->total;
     trial->fixes = is_removed(row, *trial->downtime);
@@ -304,7 +309,8 @@ static struct cs_advice advice_of(const struct advisor *advisor, const struct ro
         cs_advice_downtime(row->story, advice.after, trial->downtime->lasts));
     advice.effect = cs_with_condition(advisor->arena, advisor->own.scenario.design,
                                       trial->candidate->remedy, advice.after > 0, advice.effect);
-    advice.side_effects = cs_side_effects_ask(advisor->tests, trial->scenario->design);
+    advice.side_effects = cs_side_effects_ask_about(advisor->tests, advisor->source,
+                                                    trial->candidate->changes);
     return advice;
 }
 

@@ -501,7 +501,8 @@ static void judge_outages(struct cs_arena *arena, const struct cs_judged_limits 
     if (search == nullptr || !cs_target_limits_have(limits, test)) {
         return;
     }
-    struct mark *marks = CS_NEW_ARRAY(arena, struct mark, search->count + 2);
+    struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
+    struct mark *marks = CS_NEW_ARRAY(scratch, struct mark, search->count + 2);
     const struct cs_design *design = search->scenario->design;
     const struct cs_single_takeovers takeovers = test == CS_TEST_UNSTORED && has_disk_sizes(design)
                                                      ? cs_single_takeovers_find(arena, search)
@@ -521,6 +522,7 @@ static void judge_outages(struct cs_arena *arena, const struct cs_judged_limits 
                 search, &limits->subjects[target_limit->subject], target_limit);
         }
     }
+    cs_arena_free(scratch);
 }
 
 struct cs_failure_verdict cs_verdict_after(struct cs_arena *arena,

@@ -89,7 +89,7 @@ static const void *run_trial(void *context, size_t job, struct cs_arena *arena)
     const struct cs_source *test = testing->tests.list[it->test];
     if (it->set != 0) {
         test = cs_counterpart_of(
-            test, testing->own,
+            arena, test, testing->own,
             cs_suite_design_new(arena, testing->search->upgrades->source, it->changes));
     }
     it->outcome = test == nullptr

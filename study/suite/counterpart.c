@@ -47,14 +47,17 @@ static const struct cs_source *with_design(struct cs_edit *edit, const char *pat
     for (cJSON *it = cs_edit_first(edit->root, "actions"); it != nullptr; it = it->next) {
         cs_edit_set(edit, it, "'mayHaveNoEffect':true");
     }
+    struct cs_arena *arena = edit->arena;
     struct cs_text text = {};
     cs_value_save(edit->root, nullptr, &text);
     cs_edit_close(edit);
-    const struct cs_source *source = cs_source_of_bytes(design->arena, path, CS_SOURCE_SCENARIO,
-                                                        text.bytes, text.length, options);
+    const struct cs_source *source = cs_source_of_bytes(arena, path, CS_SOURCE_SCENARIO, text.bytes,
+                                                        text.length, options);
     cs_text_free(&text);
-    return cs_source_scenario(design->arena, source, CS_NO_CHANGES, nullptr) == nullptr ? nullptr
-                                                                                        : source;
+    struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
+    const bool loads = cs_source_scenario(scratch, source, CS_NO_CHANGES, nullptr) != nullptr;
+    cs_arena_free(scratch);
+    return loads ? source : nullptr;
 }
 
 /* The caller must close `draft->edit`. */
@@ -69,13 +72,12 @@ static void draft_test(struct cs_test_draft *draft, struct cs_arena *arena,
                 draft->is_without_targets ? "none" : nullptr);
 }
 
-static const struct cs_source *drafted(const struct cs_suite_design *design,
+static const struct cs_source *drafted(struct cs_arena *arena, const struct cs_suite_design *design,
                                        const struct cs_design_test *test)
 {
     struct cs_test_draft draft;
-    draft_test(&draft, design->arena, design, test);
-    return with_design(&draft.edit, cs_arena_printf(design->arena, "%s.json", test->name), nullptr,
-                       design);
+    draft_test(&draft, arena, design, test);
+    return with_design(&draft.edit, cs_arena_printf(arena, "%s.json", test->name), nullptr, design);
 }
 
 struct cs_test_sources cs_main_tests_of(struct cs_suite_design *design)
@@ -84,8 +86,9 @@ struct cs_test_sources cs_main_tests_of(struct cs_suite_design *design)
     cs_suite_design_study(design);
     for (size_t i = 0; i < design->tests.count; i++) {
         const struct cs_design_test *test = &design->tests.list[i];
-        const struct cs_source *source = test->kind < CS_TEST_UNPAUSED ? drafted(design, test)
-                                                                       : nullptr;
+        const struct cs_source *source = test->kind < CS_TEST_UNPAUSED
+                                             ? drafted(design->arena, design, test)
+                                             : nullptr;
         if (source != nullptr) {
             CS_APPEND(design->arena, all.list, all.count) = source;
         }
@@ -155,25 +158,27 @@ static bool has_actions(struct cs_arena *arena, const struct cs_suite_design *de
 }
 
 /* A test of the failure in `other` that corresponds to the test's failure in `own`; NULL: none. */
-static const struct cs_source *with_same_failure(const struct cs_design_test *test,
+static const struct cs_source *with_same_failure(struct cs_arena *arena,
+                                                 const struct cs_design_test *test,
                                                  const struct cs_suite_design *own,
                                                  const struct cs_suite_design *other)
 {
-    const struct cs_catalogue *all = cs_catalogue_of(other->arena, other->design);
+    const struct cs_catalogue *all = cs_catalogue_of(arena, other->design);
     const struct cs_operation *fault = cs_same_fault(all, own->design, &test->failure->fault);
     for (const struct cs_failure *it = all->list; it < all->list + all->count; it++) {
         if (&it->fault == fault) {
-            return drafted(other, &(struct cs_design_test){CS_TEST_CATALOGUE, CS_NONE, test->name,
-                                                           it, nullptr});
+            return drafted(
+                arena, other,
+                &(struct cs_design_test){CS_TEST_CATALOGUE, CS_NONE, test->name, it, nullptr});
         }
     }
     return nullptr;
 }
 
-const struct cs_source *cs_counterpart_of(const struct cs_source *test, struct cs_suite_design *own,
+const struct cs_source *cs_counterpart_of(struct cs_arena *arena, const struct cs_source *test,
+                                          struct cs_suite_design *own,
                                           struct cs_suite_design *other)
 {
-    struct cs_arena *arena = other->arena;
     const char *path = cs_source_path(test);
     struct cs_edit edit;
     cs_edit_new(&edit, arena);
@@ -193,9 +198,9 @@ const struct cs_source *cs_counterpart_of(const struct cs_source *test, struct c
     if (theirs != nullptr &&
         (same == nullptr || verb != drafted_verb(arena, other, theirs) ||
          (has_actions(arena, own, generated, test) && !has_actions(arena, other, theirs, test)))) {
-        return drafted(other, theirs);
+        return drafted(arena, other, theirs);
     }
     return same == nullptr && generated->failure != nullptr
-               ? with_same_failure(generated, own, other)
+               ? with_same_failure(arena, generated, own, other)
                : same;
 }

@@ -26,8 +26,9 @@ struct cs_test_sources cs_main_tests_of(struct cs_suite_design *design);
 /* A scenario that does to `other` what `test` does to `own`, without expectations. It has the same
  * actions, unless the test is generated and the part that fails differs in `other`: a witness share
  * for a witness disk, a whole network for one of two switches, another server with the databases.
- * NULL: `other` has no such part. */
-const struct cs_source *cs_counterpart_of(const struct cs_source *test, struct cs_suite_design *own,
+ * NULL: `other` has no such part. The result is the arena's. */
+const struct cs_source *cs_counterpart_of(struct cs_arena *arena, const struct cs_source *test,
+                                          struct cs_suite_design *own,
                                           struct cs_suite_design *other);
 
 #endif
