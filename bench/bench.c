@@ -456,8 +456,10 @@ int main(int argc, char **argv)
     if (argc == 2 + tiny && strcmp(argv[1], "--weak-points") == 0) {
         return cs_bench_weak_points(tiny) ? 0 : 1;
     }
-    if ((argc == 2 + tiny || argc == 3 + tiny) &&
-        (strcmp(argv[1], "--sizes") == 0 || strcmp(argv[1], "--assess") == 0)) {
+    if ((argc == 2 + tiny || argc == 3 + tiny) && strcmp(argv[1], "--suites") == 0) {
+        return cs_bench_suites(tiny, argc == 3 + tiny ? argv[2] : nullptr) ? 0 : 1;
+    }
+    if ((argc == 2 + tiny || argc == 3 + tiny) && strcmp(argv[1], "--sizes") == 0) {
         return cs_bench_sizes(tiny, argc == 3 + tiny ? argv[2] : nullptr) ? 0 : 1;
     }
     if (argc == 2 + tiny && strcmp(argv[1], "--estimators") == 0) {
@@ -475,8 +477,8 @@ int main(int argc, char **argv)
     if (argc > 1 + tiny) {
         (void)fprintf(stderr, "usage: clustersim-bench [--estimators|--growth|--import|--records|"
                               "--weak-points] [--tiny]\n"
-                              "       clustersim-bench --sizes [OTHER_PROGRAM] [--tiny]\n"
-                              "       clustersim-bench --input servers|nodes|moves SIZE\n");
+                              "       clustersim-bench --sizes|--suites [OTHER_PROGRAM] [--tiny]\n"
+                              "       clustersim-bench --input KIND SIZE\n");
         return 2;
     }
     draw_increments();
@@ -485,6 +487,7 @@ int main(int argc, char **argv)
     bool good = cs_bench_models(tiny ? 3 : 50) && cs_bench_reports(tiny) &&
                 cs_bench_first_screen() && cs_bench_campaigns(tiny) && cs_bench_estimators(tiny) &&
                 cs_bench_parallel(tiny) && cs_bench_growth(tiny) && cs_bench_weak_points(tiny) &&
-                cs_bench_sizes(tiny, nullptr) && cs_bench_import(tiny) && cs_bench_records(tiny);
+                cs_bench_sizes(tiny, nullptr) && cs_bench_suites(tiny, nullptr) &&
+                cs_bench_import(tiny) && cs_bench_records(tiny);
     return good ? 0 : 1;
 }

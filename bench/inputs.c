@@ -31,6 +31,15 @@ double cs_bench_process(const char *const *argv, const struct cs_text *input,
     return good ? took : -1.0;
 }
 
+/* Puts the arguments after the first `count` of `argv`. */
+static void append(const char *argv[ARGUMENTS_MOST], size_t count, const char *const *arguments)
+{
+    while (*arguments != nullptr && count + 1 < ARGUMENTS_MOST) {
+        argv[count++] = *arguments++;
+    }
+    argv[count] = nullptr;
+}
+
 /* ---- Inputs ---- */
 
 /* Copies the text up to and including `mark`. Returns the rest; NULL without the mark. */
@@ -45,45 +54,101 @@ static const char *copy_through(const char *text, const char *mark, struct cs_te
     return at;
 }
 
-/* init makes at most 100, so they are added to its design. */
-static bool add_servers(unsigned servers, struct cs_text *out)
+/* What `init design` prints with these options, which end with NULL. */
+static bool add_template(const char *program, const char *const *options, struct cs_text *out)
 {
-    const char *const init[] = {
-        CS_BINARY, "init", "design", "--template", "xprotect", "--recording-servers", "0", nullptr};
-    struct cs_text design = {0};
-    const char *rest = cs_bench_process(init, nullptr, &design) < 0.0 ? nullptr : design.bytes;
-    rest = copy_through(rest, "\"Computers\": [", out);
-    for (unsigned i = 1; i <= servers; i++) {
-        cs_text_printf(out, "\n    { \"Name\": \"REC%u\", \"Network\": \"Public\" },", i);
-    }
-    rest = copy_through(rest, "\"Components\": [", out);
-    for (unsigned i = 1; i <= servers; i++) {
+    const char *argv[ARGUMENTS_MOST] = {program, "init", "design"};
+    append(argv, 3, options);
+    return cs_bench_process(argv, nullptr, out) >= 0.0;
+}
+
+static bool add_xprotect(const char *program, unsigned servers, bool has_targets,
+                         struct cs_text *out)
+{
+    char number[16];
+    (void)snprintf(number, sizeof number, "%u", servers);
+    const char *const options[] = {"--template=xprotect",
+                                   "--recording-servers",
+                                   number,
+                                   has_targets ? "--standby-pool=2" : nullptr,
+                                   "--target=Log in=5m",
+                                   "--target=Recording=2m",
+                                   nullptr};
+    return add_template(program, options, out);
+}
+
+static bool add_servers(const char *program, unsigned servers, struct cs_text *out)
+{
+    return add_xprotect(program, servers, false, out);
+}
+
+static bool add_recorders(const char *program, unsigned servers, struct cs_text *out)
+{
+    return add_xprotect(program, servers, true, out);
+}
+
+/* The template has the first. */
+static bool add_roles(const char *program, unsigned roles, struct cs_text *out)
+{
+    constexpr unsigned FIRST_ADDRESS = 100;
+    struct cs_text design = {};
+    const bool has_design = add_template(program, (const char *const[]){"--target=App=5m", nullptr},
+                                         &design);
+    const char *rest = copy_through(has_design ? design.bytes : nullptr, "\"Groups\": [", out);
+    for (unsigned i = 2; i <= roles; i++) {
         cs_text_printf(out,
-                       "\n      { \"Component\": \"Recording Server\", "
-                       "\"Name\": \"Recording Server REC%u\", \"Computer\": \"REC%u\", "
-                       "\"ManagementServer\": \"http://VMS\" },",
-                       i, i);
+                       "\n{\"Name\": \"App%u\", \"Resources\": ["
+                       "{\"Name\": \"App%u IP\", \"ResourceType\": \"IP Address\", "
+                       "\"Network\": \"Public\", \"Address\": \"192.168.10.%u\"}, "
+                       "{\"Name\": \"App%u\", \"ResourceType\": \"Network Name\", "
+                       "\"DependencyExpression\": \"([App%u IP])\"}, "
+                       "{\"Name\": \"App%u Service\", \"ResourceType\": \"Generic Service\", "
+                       "\"ServiceName\": \"App%u\", \"DependencyExpression\": \"([App%u])\"}]},",
+                       i, i, FIRST_ADDRESS + i, i, i, i, i, i);
     }
-    bool good = rest != nullptr;
+    rest = copy_through(rest, "\"Targets\": {", out);
+    for (unsigned i = 2; i <= roles; i++) {
+        cs_text_printf(out, "\n\"App%u\": {\"LongestOutage\": \"5m\"},", i);
+    }
+    const bool good = rest != nullptr;
     cs_text_puts(out, good ? rest : "");
     cs_text_free(&design);
     return good;
 }
 
-static bool add_nodes(unsigned nodes, struct cs_text *out)
+/* The template has the first. */
+static bool add_databases(const char *program, unsigned databases, struct cs_text *out)
+{
+    struct cs_text design = {};
+    const bool has_design = add_template(
+        program, (const char *const[]){"--template=sql", "--target=SQL Server=5m", nullptr},
+        &design);
+    const char *rest = copy_through(has_design ? design.bytes : nullptr, "\"Databases\": [", out);
+    for (unsigned i = 2; i <= databases; i++) {
+        cs_text_printf(out,
+                       "\n{\"Name\": \"Data%u\", \"Disk\": \"Data\", \"BackupInterval\": \"24h\", "
+                       "\"BackupTarget\": \"\\\\\\\\BACKUP1\\\\SQL\"},",
+                       i);
+    }
+    const bool good = rest != nullptr;
+    cs_text_puts(out, good ? rest : "");
+    cs_text_free(&design);
+    return good;
+}
+
+static bool add_nodes(const char *program, unsigned nodes, struct cs_text *out)
 {
     struct cs_text names = {0};
     cs_text_puts(&names, "N1");
     for (unsigned i = 2; i <= nodes; i++) {
         cs_text_printf(&names, ",N%u", i);
     }
-    const char *const init[] = {CS_BINARY, "init", "design", "--nodes", names.bytes, nullptr};
-    bool good = cs_bench_process(init, nullptr, out) >= 0.0;
+    bool good = add_template(program, (const char *const[]){"--nodes", names.bytes, nullptr}, out);
     cs_text_free(&names);
     return good;
 }
 
-static bool add_moves(unsigned moves, struct cs_text *out)
+static bool add_moves(const char *program, unsigned moves, struct cs_text *out)
 {
     cs_text_printf(out, "{\"title\": \"moves\", \"until\": \"%um\", \"actions\": [",
                    MINUTES_BETWEEN_MOVES * moves + 60);
@@ -93,46 +158,52 @@ static bool add_moves(unsigned moves, struct cs_text *out)
                        i > 1 ? "," : "", MINUTES_BETWEEN_MOVES * i);
     }
     cs_text_puts(out, "],\n\"design\": ");
-    bool good = add_nodes(2, out);
+    bool good = add_nodes(program, 2, out);
     cs_text_puts(out, "}\n");
     return good;
 }
 
-static bool add_input(const char *kind, unsigned size, struct cs_text *out)
+static bool add_input(const char *program, const char *kind, unsigned size, struct cs_text *out)
 {
     static const struct {
         const char *kind;
-        bool (*add)(unsigned size, struct cs_text *out);
-    } inputs[] = {{"servers", add_servers}, {"nodes", add_nodes}, {"moves", add_moves}};
+        bool (*add)(const char *program, unsigned size, struct cs_text *out);
+    } inputs[] = {{"servers", add_servers}, {"recorders", add_recorders}, {"nodes", add_nodes},
+                  {"roles", add_roles},     {"databases", add_databases}, {"moves", add_moves}};
     for (size_t i = 0; i < sizeof inputs / sizeof inputs[0]; i++) {
-        if (strcmp(kind, inputs[i].kind) == 0 && inputs[i].add(size, out)) {
+        if (strcmp(kind, inputs[i].kind) == 0 && inputs[i].add(program, size, out)) {
             return true;
         }
     }
     (void)fprintf(stderr,
-                  "cannot make the input \"%s %u\"; the kinds are servers, nodes and moves\n", kind,
-                  size);
+                  "cannot make the input \"%s %u\"; the kinds are servers, recorders, nodes, "
+                  "roles, databases and moves\n",
+                  kind, size);
     return false;
 }
 
 bool cs_bench_print_input(const char *kind, unsigned size)
 {
     struct cs_text input = {0};
-    bool good = add_input(kind, size, &input) && fputs(input.bytes, stdout) >= 0;
+    bool good = add_input(CS_BINARY, kind, size, &input) && fputs(input.bytes, stdout) >= 0;
+    cs_text_free(&input);
+    return good;
+}
+
+bool cs_bench_save_input(const char *program, const char *kind, unsigned size, const char *path)
+{
+    struct cs_text input = {};
+    FILE *file = add_input(program, kind, size, &input) ? fopen(path, "wb") : nullptr;
+    bool good = file != nullptr && fputs(input.bytes, file) >= 0;
+    good = file != nullptr && fclose(file) == 0 && good;
+    if (!good) {
+        (void)fprintf(stderr, "cannot write %s\n", path);
+    }
     cs_text_free(&input);
     return good;
 }
 
 /* ---- Time and memory ---- */
-
-/* Puts the arguments after the first `count` of `argv`. */
-static void append(const char *argv[ARGUMENTS_MOST], size_t count, const char *const *arguments)
-{
-    while (*arguments != nullptr && count + 1 < ARGUMENTS_MOST) {
-        argv[count++] = *arguments++;
-    }
-    argv[count] = nullptr;
-}
 
 bool cs_bench_print_cost(const char *kind, unsigned size, const char *const *arguments)
 {
@@ -143,7 +214,7 @@ bool cs_bench_print_cost(const char *kind, unsigned size, const char *const *arg
     struct cs_text input = {0}, output = {0};
     struct rusage usage;
     append(argv, SHELL_WORDS + !names_program, arguments);
-    double took = is_file || add_input(kind, size, &input)
+    double took = is_file || add_input(CS_BINARY, kind, size, &input)
                       ? cs_bench_process(is_file ? argv : argv + SHELL_WORDS, &input, &output)
                       : -1.0;
     bool good = took >= 0.0 && getrusage(RUSAGE_CHILDREN, &usage) == 0;

@@ -5,11 +5,17 @@
 #include "sim/base/text.h"
 
 /* Prints an input, for `clustersim-bench --input KIND SIZE`. The kinds:
- *   servers  a design of the template xprotect with so many recording servers
- *   nodes    a design of the template generic with so many nodes
- *   moves    a scenario that moves a role so many times
+ *   servers    a design of the template xprotect with so many recording servers
+ *   recorders  the same with two standbys, and limits for log-in and recording
+ *   nodes      a design of the template generic with so many nodes
+ *   roles      the same with two nodes and so many roles, each with a limit
+ *   databases  a design of the template sql with so many databases, and a limit
+ *   moves      a scenario that moves a role so many times
  * False, after a message, when there is no such input. */
 bool cs_bench_print_input(const char *kind, unsigned size);
+
+/* Writes the input to a file. `program` makes its template. False after a message. */
+bool cs_bench_save_input(const char *program, const char *kind, unsigned size, const char *path);
 
 /* What one process of clustersim took. */
 struct cs_bench_cost {

@@ -46,6 +46,10 @@ bool cs_bench_weak_points(bool tiny);
  * those of the program `other`, unless that is NULL. False when it failed. */
 bool cs_bench_sizes(bool tiny, const char *other);
 
+/* The same for the commands from a design to its test report, by recording servers, roles and
+ * databases. */
+bool cs_bench_suites(bool tiny, const char *other);
+
 /* Prints the time and memory of import for large logs. False when it failed. */
 bool cs_bench_import(bool tiny);
 

@@ -68,43 +68,14 @@ static bool print_large(const char *other)
     return good;
 }
 
-/* The suite of the guide's design, with targets. Its tests should take at most 3 s of processor
- * time. */
-static bool print_suite(void)
-{
-    char folder[] = "/tmp/clustersim-bench-XXXXXX", file[PATH_MOST];
-    if (mkdtemp(folder) == nullptr) {
-        perror(folder);
-        return false;
-    }
-    (void)snprintf(file, sizeof file, "%s/guide.json", folder);
-    /* clang-format off */
-    const char *const design[] = {CS_BINARY, "init", "design", file, "--template", "guide",
-                                  "--target", "Log in=server 5m, 99.5%",
-                                  "--target", "Surveillance=data loss 25h", nullptr};
-    const char *const suite[] = {CS_BINARY, "init", "suite", folder, "--design", file, nullptr};
-    const char *const test[] = {CS_BINARY, "test", folder, "--strict", "--jobs", "2", nullptr};
-    const char *const clean[] = {"rm", "-r", folder, nullptr};
-    /* clang-format on */
-    double seconds = 0.0;
-    bool good = cs_bench_process(design, nullptr, nullptr) >= 0.0;
-    (void)printf("%-8s %-12s", "guide", "init suite");
-    good = good && print_cost(suite, &seconds);
-    (void)printf("\n%-8s %-12s", "guide", "test (3 s)");
-    good = good && print_cost(test, &seconds);
-    (void)printf("\n");
-    return cs_bench_process(clean, nullptr, nullptr) >= 0.0 && good;
-}
-
 bool cs_bench_sizes(bool tiny, const char *other)
 {
     (void)printf("\nReal sizes (default options, two threads)\n%-21s %8s %8s %6s", "", "wall s",
                  "cpu s", "MB");
     (void)printf("%s\n", other == nullptr ? "" : "  other: wall, cpu, MB  cpu / other");
     if (tiny) {
-        return print_design("tiny", DESIGNS "xprotect-standalone.json", false, other) &&
-               print_suite();
+        return print_design("tiny", DESIGNS "xprotect-standalone.json", false, other);
     }
-    return print_design("guide", DESIGNS "xprotect.json", true, other) && print_suite() &&
+    return print_design("guide", DESIGNS "xprotect.json", true, other) &&
            print_design("airport", DESIGNS "airport.json", false, other) && print_large(other);
 }

@@ -839,29 +839,27 @@ void cs_copy_remove(struct cs_world *w, int copy)
     }
 }
 
+/* The copy on the node of the component that runs as the resource; CS_NONE. */
+static int copy_as(const struct cs_world *w, int resource, int node)
+{
+    const int component = w->attention[resource].component;
+    return component == CS_NONE ? CS_NONE : cs_copy_on(w, component, node);
+}
+
 void cs_service_taken(struct cs_world *w, int resource, int node)
 {
-    for (int i = 0; i < w->design->n_components; i++) {
-        bool runs_as = w->design->components[i].resource == resource;
-        int copy = runs_as ? cs_copy_on(w, i, node) : CS_NONE;
-        if (copy != CS_NONE && w->copy_runs[copy].by_windows) {
-            w->copy_runs[copy].by_windows = false;
-            post_once(w, (uint32_t)copy, CS_COPY_ON_STOP);
-        }
+    const int copy = copy_as(w, resource, node);
+    if (copy != CS_NONE && w->copy_runs[copy].by_windows) {
+        w->copy_runs[copy].by_windows = false;
+        post_once(w, (uint32_t)copy, CS_COPY_ON_STOP);
     }
 }
 
 bool cs_service_installed(const struct cs_world *w, int resource, int node)
 {
-    for (int i = 0; i < w->design->n_components; i++) {
-        bool runs_as = w->design->components[i].resource == resource;
-        int copy = runs_as ? cs_copy_on(w, i, node) : CS_NONE;
-        if (copy != CS_NONE &&
-            (w->copy_runs[copy].state == CS_COPY_ABSENT || w->copy_runs[copy].removing)) {
-            return false;
-        }
-    }
-    return true;
+    const int copy = copy_as(w, resource, node);
+    return copy == CS_NONE ||
+           (w->copy_runs[copy].state != CS_COPY_ABSENT && !w->copy_runs[copy].removing);
 }
 
 /* ---- Time 0 ---- */

@@ -62,7 +62,7 @@ int cs_camera_network(const struct cs_design *design, int machine)
 
 bool cs_cameras_look(struct cs_world *w)
 {
-    enum { UNSEEN, REACHED, LOST, DIVIDED };
+    enum { REACHED, LOST, DIVIDED }; /* a run begins with the first, and with all recording */
     const struct cs_xprotect *xprotect = &w->design->xprotect;
     uint8_t before = w->g->cameras;
     w->g->cameras = REACHED;

@@ -176,29 +176,21 @@ static void judge(struct cs_arena *arena, const struct cs_judged_limits *limits,
 
 /* ---- Outages ---- */
 
+static double misses_of(const struct cs_weak_failure *failure, const struct cs_weak_outage *outage)
+{
+    return failure->per_year * (double)cs_times_for(failure, outage->service) *
+           outage->missed_share;
+}
+
 double cs_missed_per_year(const struct cs_weak_failure *failure,
                           const struct cs_weak_service *service)
 {
     for (size_t i = 0; !failure->planned && i < failure->n_outages; i++) {
         if (failure->outages[i].service == service) {
-            return failure->per_year * (double)cs_times_for(failure, service) *
-                   failure->outages[i].missed_share;
+            return misses_of(failure, &failure->outages[i]);
         }
     }
     return 0.0;
-}
-
-static double missed_after(const struct cs_weak_search *search,
-                           const struct cs_weak_service *service, enum cs_failure_type type)
-{
-    double sum = 0.0;
-    for (size_t i = 0; i < search->count; i++) {
-        const struct cs_weak_failure *failure = &search->failures[i];
-        sum += failure->after == type && !failure->is_common_cause
-                   ? cs_missed_per_year(failure, service)
-                   : 0.0;
-    }
-    return sum;
 }
 
 /* The service whose limit the failures of a type exceed most often: a frequency is that of one
@@ -207,16 +199,24 @@ static const struct cs_weak_service *most_missed(const struct cs_weak_search *se
                                                  const char *const *services, size_t count,
                                                  enum cs_failure_type type)
 {
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    double *sums = CS_NEW_ARRAY(arena, double, search->n_services + 1);
+    for (const struct cs_weak_failure *it = search->failures; it < search->failures + search->count;
+         it++) {
+        const bool counts = it->after == type && !it->is_common_cause && !it->planned;
+        for (size_t i = 0; counts && i < it->n_outages; i++) {
+            sums[it->outages[i].service - search->services] += misses_of(it, &it->outages[i]);
+        }
+    }
     const struct cs_weak_service *worst = nullptr;
     double most = 0.0;
     for (size_t s = 0; s < search->n_services; s++) {
-        const struct cs_weak_service *service = &search->services[s];
-        double missed = cs_is_one_of(service->id, services, count)
-                            ? missed_after(search, service, type)
-                            : 0.0;
-        worst = missed > most ? service : worst;
-        most = missed > most ? missed : most;
+        if (sums[s] > most && cs_is_one_of(search->services[s].id, services, count)) {
+            worst = &search->services[s];
+            most = sums[s];
+        }
     }
+    cs_arena_free(arena);
     return worst;
 }
 
