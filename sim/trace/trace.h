@@ -49,8 +49,9 @@ struct cs_trace *cs_trace_new(struct cs_arena *arena);
 /* Makes room for so many records in all, which are at least as many as it has. */
 void cs_trace_reserve(struct cs_trace *trace, size_t room);
 
-/* A trace that begins with the records of `head`, which only declare, and shares their texts. `head` must outlive it
- * and must not grow any more; it is only read, so several threads may continue it. */
+/* A trace that begins with the records of `head`, which only declare, and shares their texts.
+ * `head` must outlive it and must not grow any more; it is only read, so several threads may
+ * continue it. */
 struct cs_trace *cs_trace_continue(struct cs_arena *arena, const struct cs_trace *head);
 
 /* The same without a copy: the new records and texts go into `base`, which

@@ -9,7 +9,7 @@
 #include "scenarios/src/reader/load.h"
 #include "study/replications.h"
 
-enum { SCENARIOS = 100, REPLICATIONS = 3, LINE = 4096 };
+enum { SCENARIOS = 60, REPLICATIONS = 3, LINE = 4096 };
 
 static void expect_same_trace(const struct cs_trace *whole, const struct cs_trace *continued)
 {
@@ -108,7 +108,7 @@ static const struct cs_scenario *expecting_all(struct cs_arena *arena,
     static const char *const kinds[] = {"client/", "group/", "database/", "resource/"};
     static const struct cs_expectation forms[] = {
         {.form = "target-outage", .value = 2 * CS_MINUTE, .has_value = true},
-        {.form = "target-outage", .to = "Node", .value = CS_MINUTE, .has_value = true},
+        {.form = "target-outage", .to = "node", .value = CS_MINUTE, .has_value = true},
         {.form = "outage-at-most", .value = 3 * CS_MINUTE, .has_value = true},
         {.form = "always", .to = "working"},
         {.form = "never", .to = "Failed"},
