@@ -580,7 +580,7 @@ static void put_all(struct session *session)
                                 ? &made.report
                                 : nullptr;
     }
-    suite->unwritten = session->files != CS_EXIT_HELD;
+    suite->unwritten = session->files != CS_EXIT_HELD && session->files != CS_EXIT_INTERRUPTED;
     suite->exit_status = cs_worse(suite->exit_status, session->files);
     put_summary(session);
     cs_made_report_free(&made);

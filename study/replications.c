@@ -95,9 +95,8 @@ struct cs_replicator *cs_replicator_new(const struct cs_replications *replicatio
                                  .replications = *replications,
                                  .declared = declared_trace(arena, replications),
                                  .oracle = cs_oracle_new(replications->head, scope)};
-    it->replications.options.skips_reconnects = scope == CS_JUDGE_TARGETS ||
-                                                (scope == CS_JUDGE_SERVICES &&
-                                                 !expects_of_recorders(replications->scenario));
+    it->replications.options.skips_reconnects = scope != CS_JUDGE_ALL &&
+                                                !expects_of_recorders(replications->scenario);
     it->replications.options.watches_cameras |= has_video_target(replications->scenario);
     it->replications.options.world = cs_run_world(arena, replications->scenario,
                                                   &replications->options);

@@ -9,6 +9,7 @@
 #include "scenarios/src/check/remedies.h"
 #include "scenarios/src/reader/source.h"
 #include "study/advice/result.h"
+#include "study/evaluation/needs.h"
 
 /* What is known about the downtime that is to be reduced. */
 struct cs_evidence {
@@ -25,6 +26,8 @@ struct cs_evidence {
     const struct cs_change_cost *prices; /* that come before the design's */
     size_t n_prices;
     bool is_search; /* also find what else only a trace suggests */
+    /* Keeps the needs of the design's standbys for further evidence of that design; may be NULL. */
+    const struct cs_failover_needs **needs;
 };
 
 /* Fills the placeholders of a recommendation's texts. Names are bare, not "group/…". */

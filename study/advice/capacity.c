@@ -33,13 +33,25 @@ static bool is_short(int64_t given, struct cs_need need)
     return given > 0 && (double)given < need.value;
 }
 
+static struct cs_failover_needs needs_in(const struct cs_evidence *e)
+{
+    if (e->needs != nullptr && *e->needs != nullptr) {
+        return **e->needs;
+    }
+    const struct cs_failover_needs needs = cs_failover_needs_of(e->arena, e->scenario);
+    if (e->needs != nullptr) {
+        *e->needs = CS_COPY_ARRAY(e->arena, &needs, 1);
+    }
+    return needs;
+}
+
 bool cs_propose_standby_size(const struct cs_evidence *e, int place, struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
     if (place > 0 || !has_sizes(design, false)) {
         return false;
     }
-    const struct cs_failover_needs needs = cs_failover_needs_of(e->arena, e->scenario);
+    const struct cs_failover_needs needs = needs_in(e);
     struct cs_server_names servers = {};
     double most_intake = 0, most_disk = 0;
     for (size_t k = 0; k < needs.n_standbys; k++) {
@@ -83,7 +95,7 @@ bool cs_propose_bandwidth(const struct cs_evidence *e, int place, struct cs_cand
     if (place > 0 || !has_sizes(e->scenario->design, true)) {
         return false;
     }
-    const struct cs_failover_needs needs = cs_failover_needs_of(e->arena, e->scenario);
+    const struct cs_failover_needs needs = needs_in(e);
     const char *names = nullptr;
     double most = 0;
     for (size_t i = 0; i < needs.n_links; i++) {

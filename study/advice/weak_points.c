@@ -30,6 +30,13 @@ struct design {
     struct design *next;
 };
 
+/* The needs of the standbys, with the roles in one placement. */
+struct placed_needs {
+    const struct cs_placement *placement;
+    const struct cs_failover_needs *needs; /* NULL until advice asks for them */
+    struct placed_needs *next;
+};
+
 struct advisor {
     struct cs_arena *arena;   /* of the result */
     struct cs_arena *scratch; /* of the search for advice */
@@ -39,6 +46,7 @@ struct advisor {
     const struct cs_review *review;
     struct cs_bench own;
     struct design *changed;
+    struct placed_needs *needs;
     struct cs_side_effect_tests *tests;
     struct cs_advice_list *lists; /* by finding */
     const char **forbidden;       /* as well */
@@ -326,15 +334,24 @@ static const void *trace_row(void *context, size_t job, struct cs_arena *arena)
     return row;
 }
 
-static struct cs_evidence evidence_of(const struct advisor *advisor, const struct row *row)
+static struct cs_evidence evidence_of(struct advisor *advisor, const struct row *row)
 {
+    struct placed_needs **known = &advisor->needs;
+    while (*known != nullptr && (*known)->placement != row->variant.placement) {
+        known = &(*known)->next;
+    }
+    if (*known == nullptr) {
+        *known = CS_NEW(advisor->scratch, struct placed_needs);
+        (*known)->placement = row->variant.placement;
+    }
     return (struct cs_evidence){.arena = advisor->scratch,
                                 .scenario = row->scenario,
                                 .source = advisor->source,
                                 .story = row->story,
                                 .outages = row->outages,
                                 .review = advisor->review,
-                                .is_example = true};
+                                .is_example = true,
+                                .needs = &(*known)->needs};
 }
 
 static void add_trials(struct advisor *advisor, const struct row *row, struct cs_trials trials,

@@ -205,13 +205,21 @@ static void sort_kinds(struct cs_standby_need *kinds, size_t count)
     }
 }
 
-static void add_links(const struct cs_design *design, struct cs_link_need *links,
-                      struct cs_failover_needs *needs)
+static void keep_title(struct cs_arena *arena, struct cs_need *need)
 {
+    need->failure = cs_arena_strdup(arena, need->failure);
+}
+
+static void add_links(struct cs_arena *arena, const struct cs_design *design,
+                      const struct cs_link_need *by_domain, struct cs_failover_needs *needs)
+{
+    struct cs_link_need *links = CS_COPY_ARRAY(arena, by_domain,
+                                               (size_t)design->infrastructure.n_domains);
     needs->links = links;
     for (int d = 0; d < design->infrastructure.n_domains; d++) {
         const struct cs_domain *domain = &design->infrastructure.domains[d];
         if (links[d].bandwidth.value > 0) {
+            keep_title(arena, &links[d].bandwidth);
             links[needs->n_links++] = (struct cs_link_need){domain->name, links[d].bandwidth,
                                                             domain->bandwidth};
         }
@@ -225,8 +233,9 @@ struct cs_failover_needs cs_failover_needs_of(struct cs_arena *arena,
     if (!design->xprotect.has_bit_rates || design->xprotect.n_standbys == 0) {
         return (struct cs_failover_needs){};
     }
+    struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
     const struct cs_single_takeovers all = cs_single_takeovers_find(
-        arena, cs_weak_search_begin(arena, scenario, 1));
+        scratch, cs_weak_search_begin(scratch, scenario, 1));
     const int64_t *intakes = largest_intakes(arena, design);
     struct cs_standby_need *kinds = CS_NEW_ARRAY(arena, struct cs_standby_need,
                                                  (size_t)design->xprotect.n_standbys);
@@ -249,6 +258,12 @@ struct cs_failover_needs cs_failover_needs_of(struct cs_arena *arena,
         add_takeover(design, &all.list[i], &kinds[kind[all.list[i].standby]]);
     }
     sort_kinds(kinds, needs.n_standbys);
-    add_links(design, all.links, &needs);
+    add_links(arena, design, all.links, &needs);
+    for (struct cs_standby_need *it = kinds; it < kinds + needs.n_standbys; it++) {
+        keep_title(arena, &it->intake);
+        keep_title(arena, &it->usual_disk);
+        keep_title(arena, &it->longest_disk);
+    }
+    cs_arena_free(scratch);
     return needs;
 }
