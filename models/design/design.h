@@ -439,6 +439,7 @@ struct cs_service_target {
     const char *subject; /* "client/Log in", "group/App" */
     /* A target named this recording server alone, and not only "Recording". */
     bool is_singled_out;
+    unsigned own_limits; /* 1 << t for each outage limit of such a target */
     cs_time longest_outage;        /* microseconds; 0: no target */
     cs_time after[CS_AFTER_TYPES]; /* the same after such a failure; 0: see cs_outage_limit */
     cs_time data_loss;             /* microseconds of work or footage lost at once; 0: no target */

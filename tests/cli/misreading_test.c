@@ -331,6 +331,16 @@ Test(misreading, a_further_limit_keeps_a_short_target)
         0, "[\"availability\",\"outage\"]\n[\"outage\"]\n");
 }
 
+Test(misreading, a_limit_for_one_recorder_also_replaces_a_general_one_for_a_type_of_failure)
+{
+    expect_is("@ init design d.json --template xprotect --recording-servers 2 --standby-pool 1 "
+              "--target 'Recording=2m after a server failure' --target 'Recording on REC1=10s' >o; "
+              "jq '.Targets |= (to_entries | reverse | from_entries)' d.json >e.json; "
+              "for d in d e; do for r in REC1 REC2; do @ run $d.json --fault \"PowerLoss $r\" >o; "
+              "echo $?; done; done",
+              0, "1\n0\n1\n0\n");
+}
+
 Test(misreading, a_target_for_one_recorder_does_not_vanish)
 {
     expect_is(INIT "--target 'Recording on REC1=room 1m' --target 'Recording=room 15m' " DARK ">o; "

@@ -161,6 +161,22 @@ static struct cs_service_target *target_of(struct reading *reading, const char *
     return own;
 }
 
+/* A limit for all recording servers doesn't apply where the server's own target has one, although
+ * the general limit may name the type of failure. */
+static void drop_general_limits(struct cs_service_target *own)
+{
+    const struct cs_service_target before = *own;
+    for (enum cs_failure_type type = 0; type < CS_AFTER_TYPES; type++) {
+        const enum cs_failure_type limiting = cs_limiting_type(own->own_limits, type);
+        if ((own->own_limits >> limiting & 1U) != 0 &&
+            limiting != cs_outage_limit_type(&before, type)) {
+            own->after[type] = 0;
+            own->accepted.outage[type] = own->accepted.outage[limiting];
+            own->given[type].file = nullptr;
+        }
+    }
+}
+
 /* Later targets for the same subject replace earlier ones, each member apart: those of a scenario
  * stand after those of its design. A target for all recording servers yields to that for one. */
 static void set_target(struct reading *reading, const cJSON *item, const char *type,
@@ -191,6 +207,7 @@ static void set_target(struct reading *reading, const cJSON *item, const char *t
     for (int i = 0; i < CS_AFTER_TYPES; i++) {
         sets[i] = i == CS_AFTER_OTHER ? sets_outage
                                       : replace(&own->after[i], target->after[i], yields);
+        own->own_limits |= is_for_one && sets[i] ? 1U << i : 0;
     }
     for (enum cs_failure_type i = 0; i < CS_AFTER_TYPES; i++) {
         accept(&own->accepted.outage[i], target->accepted.outage[i],
@@ -202,6 +219,7 @@ static void set_target(struct reading *reading, const cJSON *item, const char *t
             own->given[i].line = given.line;
         }
     }
+    drop_general_limits(own);
 }
 
 static const char *nearest_service(struct reading *reading, const char *key)
