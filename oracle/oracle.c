@@ -610,11 +610,17 @@ static struct cs_judgement *finish(struct judge *judge, size_t first)
     return judge->result;
 }
 
-struct cs_judgement *cs_oracle_judge(struct cs_arena *arena, const struct cs_trace *trace)
+static struct cs_judgement *judge_whole(struct cs_arena *arena, const struct cs_trace *trace,
+                                        enum cs_judging scope)
 {
     struct judge judge;
-    begin(&judge, arena, trace, CS_JUDGE_ALL);
+    begin(&judge, arena, trace, scope);
     return finish(&judge, 0);
+}
+
+struct cs_judgement *cs_oracle_judge(struct cs_arena *arena, const struct cs_trace *trace)
+{
+    return judge_whole(arena, trace, CS_JUDGE_ALL);
 }
 
 struct cs_judgement *cs_oracle_judge_awake(struct cs_arena *arena, const struct cs_trace *trace)
@@ -676,9 +682,7 @@ const struct cs_judgement *cs_oracle_judge_rest(struct cs_oracle *oracle,
 {
     cs_arena_restore(oracle->arena);
     if (!begins_with(trace, oracle->head)) {
-        struct judge judge;
-        begin(&judge, oracle->arena, trace, oracle->judge.scope);
-        return finish(&judge, 0);
+        return judge_whole(oracle->arena, trace, oracle->judge.scope);
     }
     cs_told_attach(oracle->judge.world, trace);
     return finish(&oracle->judge, oracle->head->count);
