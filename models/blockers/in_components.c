@@ -17,16 +17,20 @@ static void domain_servers_block(struct cs_walk *walk, int machine, bool dns)
 {
     const struct cs_world *w = walk->w;
     const int mark = walk->count;
-    int servers = 0;
+    int servers = 0, running = 0;
     for (const int *i = w->domain_servers; *i != CS_NONE; i++) {
         const struct cs_computer *computer = &w->design->computers[*i];
         if (dns ? computer->dns_server : computer->domain_controller) {
             (void)cs_server_blocks(walk, w->design->n_nodes + *i, machine);
             servers++;
+            running += cs_machine_runs(w, w->design->n_nodes + *i);
         }
     }
     if (servers > 1) {
         cs_keep_faults(walk, mark);
+    }
+    if (!dns && running == 0) {
+        (void)cs_explain(walk, mark, CS_B_NO_DIRECTORY, cs_machine_name(w, machine), nullptr);
     }
 }
 

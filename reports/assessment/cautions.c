@@ -100,24 +100,25 @@ static void select_warnings(struct cs_assessment_summary *summary)
     const struct cs_campaign_result *result = summary->assessment->before.campaign_result;
     struct cs_document draft = cs_draft(summary->words);
     size_t errors = review == nullptr ? 0 : review->of[CS_PRIORITY_ERROR];
+    const struct cs_design_review *after = summary->report->review_after;
+    const bool is_corrected = after != nullptr && after->of[CS_PRIORITY_ERROR] == 0;
     if (errors > 0) {
-        const struct cs_design_review *after = summary->report->review_after;
-        bool is_corrected = after != nullptr && after->of[CS_PRIORITY_ERROR] == 0;
         cs_doc_text(&draft, CS_INK_BAD,
                     CS_SAID(&draft,
                             is_corrected ? CS_T_ASSESS_ERRORS_CORRECTED : CS_T_ASSESS_ERRORS_FIRST,
                             {"count", cs_doc_number(&draft, errors)},
                             {"error", review->findings[0].plain}));
     }
-    if (review != nullptr && summary->report->review_after != nullptr) {
-        tell_warnings(&draft, summary->report->review_after,
+    if (review != nullptr && after != nullptr) {
+        tell_warnings(&draft, after,
                       summary->assessment->n_steps > 0 ? CS_T_ASSESS_WARNING_STAYS
                                                        : CS_T_ASSESS_WARNING);
-        tell_witness_link(&draft, summary->report->review_after);
+        tell_witness_link(&draft, after);
     }
-    if (!cs_tell_nothing_fails(&draft, &result, 1) && !cs_tell_check(&draft, result, nullptr) &&
-        summary->assessment->n_steps > 0) {
+    if (!cs_tell_nothing_fails(&draft, &result, 1) &&
+        !cs_tell_check(&draft, result, errors > 0, nullptr) && summary->assessment->n_steps > 0) {
         (void)cs_tell_check(&draft, summary->assessment->after.campaign_result,
+                            errors > 0 && !is_corrected,
                             cs_doc_fixed(&draft, CS_T_SIZE_DISAGREES_CHANGED));
     }
     tell_few_years(&draft, summary);

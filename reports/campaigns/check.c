@@ -20,7 +20,7 @@ static const struct cs_campaign_service *find_disagreeing(const struct cs_campai
 }
 
 bool cs_tell_check(struct cs_document *document, const struct cs_campaign_result *result,
-                   const char *whose)
+                   bool has_errors, const char *whose)
 {
     struct cs_arena *arena = document->arena;
     uint64_t count = 0;
@@ -33,9 +33,9 @@ bool cs_tell_check(struct cs_document *document, const struct cs_campaign_result
     bool never_works = service->downtime_us.value > 0.99 * CS_YEAR;
     cs_doc_text(document, CS_INK_BAD,
                 CS_SAID(document,
-                        never_works            ? CS_T_SIZE_NEVER_WORKS
-                        : result->n_errors > 0 ? CS_T_SIZE_DISAGREES_ERRORS
-                                               : CS_T_SIZE_DISAGREES,
+                        never_works  ? CS_T_SIZE_NEVER_WORKS
+                        : has_errors ? CS_T_SIZE_DISAGREES_ERRORS
+                                     : CS_T_SIZE_DISAGREES,
                         {"name", whose == nullptr ? name
                                                   : CS_SAID(document, CS_T_SIZE_DISAGREES_IN,
                                                             {"name", name}, {"whose", whose})},

@@ -158,10 +158,11 @@ void cs_tell_missed(struct cs_document *document, const struct cs_campaign_resul
 bool cs_tell_nothing_fails(struct cs_document *document,
                            const struct cs_campaign_result *const *results, size_t count);
 
-/* If what was simulated of it is not what was computed: a sentence, and true. `whose` campaign
- * result it is, where there are several; NULL. */
-bool cs_tell_check(struct cs_document *document, const struct cs_campaign_result *campaign_result,
-                   const char *whose);
+/* Adds a sentence and returns true if the simulation disagrees with the analytical cross-check.
+ * `has_errors`: the review found errors in the design, which then are the likely cause. `whose`
+ * names the design if there are several, and is NULL otherwise. */
+bool cs_tell_check(struct cs_document *document, const struct cs_campaign_result *result,
+                   bool has_errors, const char *whose);
 
 /* What a review calls an error in the design of the campaign result at `index`, unless one before
  * it has the same errors. `whose` as above. */

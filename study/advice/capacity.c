@@ -54,6 +54,7 @@ bool cs_propose_standby_size(const struct cs_evidence *e, int place, struct cs_c
     const struct cs_failover_needs needs = needs_in(e);
     struct cs_server_names servers = {};
     double most_intake = 0, most_disk = 0;
+    bool sizes_differ = false;
     for (size_t k = 0; k < needs.n_standbys; k++) {
         const struct cs_standby_need *it = &needs.standbys[k];
         const double intake = is_short(it->given_intake, it->intake) ? rounded_up(it->intake.value)
@@ -73,6 +74,8 @@ bool cs_propose_standby_size(const struct cs_evidence *e, int place, struct cs_c
             }
             cs_server_names_add(e, &servers, it->components[i]);
         }
+        sizes_differ |= intake + disk > 0 && most_intake + most_disk > 0 &&
+                        (intake != most_intake || disk != most_disk);
         most_intake = fmax(most_intake, intake);
         most_disk = fmax(most_disk, disk);
     }
@@ -86,6 +89,9 @@ bool cs_propose_standby_size(const struct cs_evidence *e, int place, struct cs_c
                          ? cs_say_bytes(e->arena, most_disk)
                          : cs_arena_printf(e->arena, "%s and %s", cs_say_bytes(e->arena, most_disk),
                                            cs_say_rate(e->arena, most_intake));
+    if (sizes_differ) {
+        c->words.value = cs_advice_text(e->arena, CS_T_ADVICE_EACH_ITS_OWN, &c->words);
+    }
     c->detail = cs_arena_printf(e->arena, "%d", servers.count);
     return servers.count > 0;
 }

@@ -74,9 +74,6 @@ cs_design_finder cs_propose_mirror, cs_propose_mirror_witness, cs_propose_switch
 /* Lets the second array of the mirror serve at first. */
 void cs_swap_arrays(const struct cs_evidence *e, struct cs_candidate *c);
 
-/* The fault domain of the same type in which another node is; else `domain` itself. */
-int cs_twin_domain(const struct cs_design *design, int domain);
-
 /* Another fault domain of the same type for something in `domain`: one that exists, or a new one.
  * Returns its name; *existing is its number, or CS_NONE. */
 const char *cs_domain_beside(const struct cs_evidence *e, int domain, int *existing,

@@ -17,18 +17,6 @@ static const char *domain_name(const struct cs_evidence *e, int domain)
 
 /* ---- Where new parts go ---- */
 
-int cs_twin_domain(const struct cs_design *design, int domain)
-{
-    for (int node = 0; domain != CS_NONE && node < cs_count_peers(design); node++) {
-        int other = cs_domain_around(design, cs_peer_domain(design, node),
-                                     design->infrastructure.domains[domain].type);
-        if (other != CS_NONE && other != domain) {
-            return other;
-        }
-    }
-    return domain;
-}
-
 /* An array or a switch, as JSON. */
 static const char *part(const struct cs_evidence *e, const char *name, int domain)
 {

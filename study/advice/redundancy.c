@@ -5,6 +5,7 @@
 #include "models/sql/data_places.h"
 #include "models/sql/hosting.h"
 #include "reports/language/numbers.h"
+#include "scenarios/src/check/peers.h"
 #include "study/advice/finders.h"
 
 enum { NOT_USED = 0, HEARTBEATS = 1, CLIENTS = 3 }; /* the Role of a network */
@@ -235,7 +236,7 @@ bool cs_propose_no_stretched_network(const struct cs_evidence *e, int place, str
 
 /* ---- The domain ---- */
 
-/* It goes to another place than the first, if nodes are in one. */
+/* It goes to another place than the others, if nodes are in one. */
 bool cs_propose_domain_controller(const struct cs_evidence *e, int place, struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
@@ -247,6 +248,10 @@ bool cs_propose_domain_controller(const struct cs_evidence *e, int place, struct
         return false;
     }
     int domain = cs_twin_domain(design, cs_machine_domain(design, design->n_nodes + first));
+    const int shared = cs_controllers_domain(design);
+    if (cs_domain_within(design, domain, shared)) {
+        domain = cs_twin_domain(design, shared);
+    }
     c->words.where = cs_where(e, domain);
     cs_add_computer(e, cs_unused_name(e, "DC", 2), domain, first,
                     "\"DomainController\":true,\"DnsServer\":true", c);

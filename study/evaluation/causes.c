@@ -33,6 +33,7 @@ static void add_cause(struct cs_arena *arena, const struct cs_hazard *hazard,
     struct cs_cause_kind sum = causes->kinds[at];
     if (at == causes->count) {
         sum.title = cs_arena_text(arena, title, strlen(title));
+        sum.is_failure = hazard != nullptr;
         causes->count++;
     }
     sum.us += cause.us;
@@ -56,10 +57,11 @@ struct cs_causes cs_causes_of_service(struct cs_arena *arena, const struct cs_de
         for (int h = 0; h < design->n_hazards && hazard == nullptr; h++) {
             hazard = strcmp(design->hazards[h].name, it->name) == 0 ? &design->hazards[h] : nullptr;
         }
-        add_cause(
-            arena, hazard,
-            (struct cs_cause_kind){it->title, (double)it->downtime_us, it->outages * result->years},
-            &causes);
+        add_cause(arena, hazard,
+                  (struct cs_cause_kind){.title = it->title,
+                                         .us = (double)it->downtime_us,
+                                         .seen = it->outages * result->years},
+                  &causes);
     }
     return causes;
 }
@@ -155,8 +157,10 @@ static struct cs_causes causes_in_table(struct cs_arena *arena, const struct cs_
                                   ? yearly(table, failure, it, recording)
                                   : 0.0;
             if (us > 0.0) {
-                add_cause(arena, table->singles[i].failure->hazard,
-                          (struct cs_cause_kind){failure->title, us, HUGE_VAL}, &causes);
+                add_cause(
+                    arena, table->singles[i].failure->hazard,
+                    (struct cs_cause_kind){.title = failure->title, .us = us, .seen = HUGE_VAL},
+                    &causes);
             }
             const double often = failure->per_year * (double)cs_times_for(failure, it->service) *
                                  (it->share > 0.0 ? it->share : 1.0);

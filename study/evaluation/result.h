@@ -100,6 +100,7 @@ struct cs_cause_kind {
     const char *title; /* "storage failure" */
     double us;         /* a year */
     double seen;       /* number of outages in the campaign; infinity if from a table */
+    bool is_failure;   /* false for a state, such as "unavailable from the start" */
 };
 
 struct cs_causes {

@@ -12,13 +12,13 @@ enum { CAUSES_MOST = 2 }; /* the most causes that a step names */
 /* The design before the first step, or after one. */
 struct stage {
     const struct cs_screened *screened;
-    const bool *is_same; /* by subject: the downtime is as in the previous stage */
+    bool *is_same; /* by subject: the downtime is as in the previous stage */
     struct cs_estimate *downtimes;
     struct cs_estimate *judged; /* see cs_judged_downtime */
 };
 
-static const bool *compare(const struct cs_search *search, const struct cs_screened *from,
-                           const struct cs_screened *to)
+static bool *compare(const struct cs_search *search, const struct cs_screened *from,
+                     const struct cs_screened *to)
 {
     const size_t count = search->evaluator->target_limits.n_subjects;
     bool *is_same = CS_NEW_ARRAY(search->arena, bool, count + 1);
@@ -35,31 +35,76 @@ static struct cs_estimate figure_of(const struct cs_causes *causes, bool is_judg
     return is_judged ? causes->judged_us : causes->downtime_us;
 }
 
-/* The screened downtimes by subject, corrected by the confirmations of the original and the
- * recommended design. Between those two, the correction of value and interval is interpolated. */
+/* The confirmed design with the most upgrades of the set, and no others. It is not the recommended
+ * one, and is the original one if there is no other. */
+static const struct cs_confirmed *base_of(const struct cs_ends *ends, cs_upgrade_set set)
+{
+    const struct cs_confirmed *base = ends->before;
+    for (const struct cs_confirmed *it = ends->search->confirmed; it != nullptr; it = it->next) {
+        if (it != ends->after && (it->set & ~set) == 0 &&
+            cs_count_upgrades(it->set) > cs_count_upgrades(base->set) &&
+            cs_screened_of(ends->search, it->set) != nullptr) {
+            base = it;
+        }
+    }
+    return base;
+}
+
+/* A subject's screened downtime, corrected by the confirmations of `base` and the recommended
+ * design. Between those two, the correction of value and interval is interpolated. */
+static struct cs_estimate corrected(const struct cs_ends *ends, const struct cs_confirmed *base,
+                                    const struct cs_screened *screened, size_t s, bool is_judged)
+{
+    const struct cs_search *search = ends->search;
+    const struct cs_estimate from = figure_of(&base->evaluation->causes[s], is_judged);
+    const struct cs_estimate to = figure_of(&ends->after->evaluation->causes[s], is_judged);
+    if (screened->set == base->set) {
+        return from;
+    }
+    const double own = figure_of(&screened->causes[s], is_judged).value;
+    const double first = figure_of(&cs_screened_of(search, base->set)->causes[s], is_judged).value;
+    const double last =
+        figure_of(&cs_screened_of(search, ends->after->set)->causes[s], is_judged).value;
+    const double part = first > last ? fmin(fmax((first - own) / (first - last), 0.0), 1.0) : 1.0;
+    const double rest = own - first * (1.0 - part) - last * part;
+    return (struct cs_estimate){fmax(rest + from.value * (1.0 - part) + to.value * part, 0.0),
+                                fmax(rest + from.low * (1.0 - part) + to.low * part, 0.0),
+                                fmax(rest + from.high * (1.0 - part) + to.high * part, 0.0),
+                                from.known && to.known};
+}
+
+/* The corrected downtimes by subject. */
 static struct cs_estimate *downtimes_of(const struct cs_ends *ends,
                                         const struct cs_screened *screened, bool is_judged)
 {
-    const struct cs_search *search = ends->search;
-    const struct cs_screened *rough[] = {cs_screened_of(search, ends->before->set),
-                                         cs_screened_of(search, ends->after->set)};
-    const size_t count = search->evaluator->target_limits.n_subjects;
-    struct cs_estimate *all = CS_NEW_ARRAY(search->arena, struct cs_estimate, count + 1);
+    const struct cs_confirmed *base = base_of(ends, screened->set);
+    const size_t count = ends->search->evaluator->target_limits.n_subjects;
+    struct cs_estimate *all = CS_NEW_ARRAY(ends->search->arena, struct cs_estimate, count + 1);
     for (size_t s = 0; s < count; s++) {
-        const struct cs_estimate from = figure_of(&ends->before->evaluation->causes[s], is_judged);
-        const struct cs_estimate to = figure_of(&ends->after->evaluation->causes[s], is_judged);
-        const double own = figure_of(&screened->causes[s], is_judged).value;
-        const double first = figure_of(&rough[0]->causes[s], is_judged).value;
-        const double last = figure_of(&rough[1]->causes[s], is_judged).value;
-        const double part = first > last ? fmin(fmax((first - own) / (first - last), 0.0), 1.0)
-                                         : 1.0;
-        const double rest = own - first * (1.0 - part) - last * part;
-        all[s] = (struct cs_estimate){fmax(rest + from.value * (1.0 - part) + to.value * part, 0.0),
-                                      fmax(rest + from.low * (1.0 - part) + to.low * part, 0.0),
-                                      fmax(rest + from.high * (1.0 - part) + to.high * part, 0.0),
-                                      from.known && to.known};
+        all[s] = corrected(ends, base, screened, s, is_judged);
     }
     return all;
+}
+
+/* Confirms a design that was screened in few years, which is a matter of luck, or whose downtime
+ * depends on which confirmation corrects it: the screening may have missed an outage that this
+ * design no longer has. False: interrupted. */
+static bool confirm_if_in_doubt(const struct cs_ends *ends, const struct cs_screened *screened)
+{
+    constexpr double TOLERANCE = 0.1; /* of the downtime; assumed */
+    const struct cs_confirmed *base = base_of(ends, screened->set);
+    for (size_t s = 0; s < ends->search->evaluator->target_limits.n_subjects; s++) {
+        const double by_both = corrected(ends, base, screened, s, false).value;
+        const double by_last =
+            screened->causes[s].downtime_us.value +
+            ends->after->evaluation->causes[s].downtime_us.value -
+            cs_screened_of(ends->search, ends->after->set)->causes[s].downtime_us.value;
+        if (ends->search->effort.years > 0 ||
+            fabs(by_both - by_last) > fmax(TOLERANCE * by_last, (double)CS_MINUTE)) {
+            return cs_search_confirm(ends->search, screened->set) != nullptr;
+        }
+    }
+    return true;
 }
 
 static void keep_unchanged(const struct cs_ends *ends, struct stage *stages, size_t steps,
@@ -67,6 +112,9 @@ static void keep_unchanged(const struct cs_ends *ends, struct stage *stages, siz
 {
     size_t last = steps; /* the last step that changes the subject's downtime, if any does */
     for (size_t i = 1; i <= steps; i++) {
+        /* A confirmation can show a gain that the screening missed. */
+        stages[i].is_same[subject] &= cs_screening_fits(stages[i - 1].downtimes[subject].value,
+                                                        stages[i].downtimes[subject], CS_MINUTE);
         last = stages[i].is_same[subject] ? last : i;
     }
     stages[0].downtimes[subject] = ends->before->evaluation->downtimes[subject];
@@ -99,7 +147,7 @@ static double saving_of(const struct cs_judged_limits *limits, const struct stag
     return sum;
 }
 
-/* Names the causes whose downtime the step reduces most. The second cause must save more than a
+/* Names the failures whose downtime the step reduces most. The second cause must save more than a
  * third of what the first saves. */
 static void name_causes(const struct cs_search *search, const struct stage *from,
                         const struct stage *to, struct cs_upgrade_step *step)
@@ -110,9 +158,11 @@ static void name_causes(const struct cs_search *search, const struct stage *from
         most /= 3.0;
         for (size_t s = 0; s < search->evaluator->target_limits.n_subjects; s++) {
             for (size_t k = 0; k < from->screened->causes[s].count; k++) {
-                const char *title = from->screened->causes[s].kinds[k].title;
+                const struct cs_cause_kind *kind = &from->screened->causes[s].kinds[k];
+                const char *title = kind->title;
                 double saving = saving_of(&search->evaluator->target_limits, from, to, title);
-                if (saving > most && (n == 0 || strcmp(title, titles[0]) != 0)) {
+                if (kind->is_failure && saving > most &&
+                    (n == 0 || strcmp(title, titles[0]) != 0)) {
                     titles[n] = title;
                     most = saving;
                 }
@@ -246,6 +296,9 @@ const struct cs_combination *cs_sketch_of(const struct cs_ends *ends,
 bool cs_offer_make(const struct cs_ends *ends, cs_upgrade_set set, struct cs_offer *offer)
 {
     const struct cs_screened *screened = cs_screened_of(ends->search, set);
+    if (!confirm_if_in_doubt(ends, screened)) {
+        return false;
+    }
     *offer = (struct cs_offer){
         beside(ends, screened, true),
         compare(ends->search, cs_screened_of(ends->search, ends->after->set), screened)};
@@ -271,6 +324,9 @@ bool cs_steps_add(const struct cs_ends *ends, struct cs_assessment *assessment)
     struct stage *stages = CS_NEW_ARRAY(search->arena, struct stage, steps.count + 1);
     for (size_t i = 0; i <= steps.count; i++) {
         const struct cs_screened *it = cs_screened_of(search, i == 0 ? 0 : steps.reached[i - 1]);
+        if (!confirm_if_in_doubt(ends, it)) {
+            return false;
+        }
         stages[i] = (struct stage){it,
                                    i == 0 ? nullptr : compare(search, stages[i - 1].screened, it),
                                    downtimes_of(ends, it, false), downtimes_of(ends, it, true)};

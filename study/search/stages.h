@@ -1,6 +1,6 @@
 /* study/search/stages.h: downtimes and verdicts of designs that were only screened: intermediate
- * steps and alternatives. Their downtime is corrected by the confirmations of the original and the
- * recommended design. The search's arena owns the results. */
+ * steps and alternatives. Their downtime is corrected by confirmed designs, or is itself confirmed
+ * if those disagree. The search's arena owns the results. */
 #ifndef CS_STUDY_SEARCH_STAGES_H
 #define CS_STUDY_SEARCH_STAGES_H
 

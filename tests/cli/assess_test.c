@@ -466,6 +466,23 @@ Test(assess, a_scenario_stands_for_its_design_with_its_changes)
               0, "[\"./design.schema.json\",7]\n");
 }
 
+/* With a node's address, log-in waits for months for the role to return. The table of single
+ * failures does not show that. A target for availability makes the screening use campaigns. */
+Test(assess, the_downtime_after_a_correction_is_that_of_the_corrected_design)
+{
+#define AT_NODE(targets)                                                                           \
+    "@ init design good.json --force --template xprotect --rooms 2 " targets " >o; "               \
+    "sed 's#\"http://VMS\"#\"http://N1\"#' good.json >d.json; "                                    \
+    "@ assess good.json --years 300 --report good.out.json >o; "                                   \
+    "@ assess d.json --years 300 --width 900 --report out.json >o; "                               \
+    "jq -s '.[0].steps[0].downtime_us.value / .[1].before.downtime_us.value | . > 0.95 and . < "   \
+    "1.05' out.json good.out.json"
+    expect_is(AT_NODE("--target 'Log in=5m'"), 0, "true\n");
+    expect_lacks("cat o", 0, "fix the errors in the design first", "another --seed");
+    expect_lacks("cat o", 0, "Protects against", "from the start");
+    expect_is(AT_NODE("--target 'Log in=99.98%'"), 0, "true\n");
+}
+
 Test(assess, threads_change_no_byte)
 {
     expect_is(DESIGN

@@ -169,6 +169,15 @@ Test(capacity, a_standby_that_only_another_row_names_keeps_its_sizes)
     expect_is("jq -c '[.XProtect.Components[].VideoStorage // empty]' d.json", 0, "[\"1 TB\"]\n");
 }
 
+Test(capacity, advice_gives_no_common_size_to_standbys_that_need_different_ones)
+{
+#define ADVICE "@ assess e.json --list --width 900"
+    expect_has(APART WITH("--standby-intake '100 Mbit/s'" LOSS) ADVICE, 0,
+               "to what each needs, at most 800 Mbit/s");
+    expect_lacks("rm d.json e.json; " SHARED WITH("--standby-intake '100 Mbit/s'" LOSS) ADVICE, 0,
+                 "to 800 Mbit/s", "what each needs");
+}
+
 Test(capacity, a_run_that_ends_before_the_disk_is_full_does_not_pass)
 {
     expect_status(SHARED WITH("--standby-storage '1 TB'") "true", 0);

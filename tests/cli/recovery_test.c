@@ -86,6 +86,20 @@ Test(recovery, a_site_needs_a_domain_controller_of_its_own)
     expect_lacks(CONTROLLERS("Site B"), 0, "no errors", "All domain controllers are in Site A");
 }
 
+Test(recovery, domain_controllers_in_one_room_are_named_as_the_cause_and_get_a_remedy)
+{
+#define TOGETHER " d.json --width 900 --set 'Computers[DC2].FaultDomain=Room A' "
+#define ROOM_A   "@ run" TOGETHER "--fault 'FailDomain Room A' "
+    expect_has("@ init design d.json --template xprotect --rooms 2 --hosts 4 --domain-controllers "
+               "2 --target 'Log in=room 10m' >o; @ check" TOGETHER,
+               0,
+               "All domain controllers are in Room A, so they fail together. Add another domain "
+               "controller that is also a DNS server, in Room B");
+    expect_lacks(ROOM_A, 1, "No domain controller is running", "no node to fail over to");
+    expect_has(ROOM_A, 1, "Recommendation: Add another domain controller");
+    expect_has(ROOM_A "--json", 1, "no-domain-controller");
+}
+
 Test(recovery, documents_have_what_the_recovery_rests_on)
 {
     expect_is(RECOVERY "@ assess d.json --years 100 --report r.md --test-plan p.md >o; "

@@ -363,8 +363,8 @@ Test(assessing, without_targets_it_takes_notable_steps_unless_it_is_interrupted)
 static struct cs_causes causes_of(double storage_s, double seen, double rest_s)
 {
     struct cs_cause_kind *kinds = CS_NEW_ARRAY(arena, struct cs_cause_kind, 2);
-    kinds[0] = (struct cs_cause_kind){"storage", storage_s * CS_SECOND, seen};
-    kinds[1] = (struct cs_cause_kind){"rest", rest_s * CS_SECOND, 1000.0};
+    kinds[0] = (struct cs_cause_kind){"storage", storage_s * CS_SECOND, seen, true};
+    kinds[1] = (struct cs_cause_kind){"rest", rest_s * CS_SECOND, 1000.0, true};
     return (struct cs_causes){
         .downtime_us = {.value = kinds[0].us + kinds[1].us}, .kinds = kinds, .count = 2};
 }

@@ -175,7 +175,8 @@ void cs_tell_warnings(struct cs_document *draft, const struct cs_campaign_result
                             {"total", cs_say_whole(draft->arena, count)}));
     }
     for (size_t i = 0; i < count; i++) {
-        if (cs_tell_check(draft, results[i], names == nullptr ? nullptr : names[i])) {
+        if (cs_tell_check(draft, results[i], results[i]->n_errors > 0,
+                          names == nullptr ? nullptr : names[i])) {
             return; /* the others are wrong for the same reason, most likely */
         }
     }

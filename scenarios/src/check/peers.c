@@ -43,6 +43,43 @@ int cs_splitting_domain(const struct cs_design *design, int domain)
     return domain;
 }
 
+int cs_twin_domain(const struct cs_design *design, int domain)
+{
+    for (int node = 0; domain != CS_NONE && node < cs_count_peers(design); node++) {
+        int other = cs_domain_around(design, cs_peer_domain(design, node),
+                                     design->infrastructure.domains[domain].type);
+        if (other != CS_NONE && other != domain) {
+            return other;
+        }
+    }
+    return domain;
+}
+
+static bool has_all_controllers(const struct cs_design *design, int domain)
+{
+    int inside = 0, count = 0;
+    for (int i = 0; i < design->n_computers; i++) {
+        if (design->computers[i].domain_controller) {
+            inside += cs_domain_within(design, cs_machine_domain(design, design->n_nodes + i),
+                                       domain);
+            count++;
+        }
+    }
+    return count > 0 && inside == count;
+}
+
+int cs_controllers_domain(const struct cs_design *design)
+{
+    int found = CS_NONE;
+    for (int domain = 0; domain < design->infrastructure.n_domains; domain++) {
+        if (!cs_domain_within(design, domain, found) && has_all_controllers(design, domain) &&
+            cs_twin_domain(design, domain) != domain) {
+            found = domain;
+        }
+    }
+    return found;
+}
+
 bool cs_names_pair_node(const struct cs_design *design, const struct cs_address *address,
                         enum cs_component_id service)
 {

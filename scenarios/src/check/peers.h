@@ -20,6 +20,13 @@ bool cs_splits_peers(const struct cs_design *design, int domain);
 /* The innermost such domain from this one, which may be CS_NONE, outwards; CS_NONE. */
 int cs_splitting_domain(const struct cs_design *design, int domain);
 
+/* The fault domain of the same type in which another peer is; else `domain` itself. */
+int cs_twin_domain(const struct cs_design *design, int domain);
+
+/* The outermost fault domain that has all domain controllers, although a peer is in another one of
+ * its type; CS_NONE. */
+int cs_controllers_domain(const struct cs_design *design);
+
 /* Whether the address is that of one node of the pair, although the service moves between both. */
 bool cs_names_pair_node(const struct cs_design *design, const struct cs_address *address,
                         enum cs_component_id service);

@@ -116,24 +116,18 @@ static void check_controllers(struct cs_checking *c)
 {
     const struct cs_design *design = c->design;
     const char *only = nullptr;
-    int count = 0, site = CS_NONE; /* the one that has them all */
+    int count = 0;
     for (int i = 0; i < design->n_computers; i++) {
         if (design->computers[i].domain_controller) {
-            const int own = cs_domain_around(design, cs_machine_domain(design, design->n_nodes + i),
-                                             CS_DOMAIN_SITE);
             only = design->computers[i].name;
-            site = count++ == 0 || own == site ? own : CS_NONE;
+            count++;
         }
     }
-    bool has_node_elsewhere = false;
-    for (int n = 0; site != CS_NONE && n < design->n_nodes; n++) {
-        const int own = cs_domain_around(design, cs_machine_domain(design, n), CS_DOMAIN_SITE);
-        has_node_elsewhere = has_node_elsewhere || (own != CS_NONE && own != site);
-    }
-    if (count > 1 && has_node_elsewhere) {
+    const int shared = count > 1 ? cs_controllers_domain(design) : CS_NONE;
+    if (shared != CS_NONE) {
         CS_FIND_IF(true, c, CS_K_DOMAIN_CONTROLLERS, cs_place_of(c->root, "Computers"),
-                   "All domain controllers are in %s, so the other site can't be used without it",
-                   design->infrastructure.domains[site].name);
+                   "All domain controllers are in %s, so they fail together",
+                   design->infrastructure.domains[shared].name);
     } else if (count > 0) {
         CS_FIND_IF(count == 1, c, CS_K_DOMAIN_CONTROLLERS, cs_place_of(c->root, "Computers"),
                    "%s is the only domain controller", only);
