@@ -11,6 +11,7 @@ struct cs_replications cs_replications_of(struct cs_arena *arena,
     head->without_digests = true;
     options.replication = 0;
     options.is_unexplained = true;
+    options.eager = false;
     options.sink = cs_trace_add;
     options.sink_argument = head;
     options.declared = cs_run_declare(arena, scenario, &options);
@@ -128,7 +129,8 @@ size_t cs_replication_records(const struct cs_trace *trace)
 {
     size_t count = 0;
     for (size_t i = 0; i < trace->count; i++) {
-        count += trace->records[i].kind != CS_KIND_BLOCKER;
+        const enum cs_kind kind = trace->records[i].kind;
+        count += kind != CS_KIND_BLOCKER && kind != CS_KIND_EAGER;
     }
     return count;
 }

@@ -87,6 +87,13 @@ Test(spread, changes_neither_the_run_nor_with_the_threads)
     free(outcome);
 }
 
+Test(spread, an_eager_run_is_repeated_as_often_and_tells_the_same_repetition)
+{
+    expect_is("@ run " PEOPLE " --trace a >x; @ run " PEOPLE " --eager --trace b >y; "
+              "grep -v '\"kind\":\"eager\"' b | cmp a - && grep -c -m1 replication= b",
+              0, "1\n");
+}
+
 /* Nobody has to ask for the range, and a single run has none. */
 Test(spread, is_there_unless_it_is_turned_off)
 {
