@@ -159,9 +159,6 @@ int cs_say_diags(const struct cs_diags *diags);
 struct cs_trace *cs_load_trace(struct cs_arena *arena, const char *path,
                                const struct cs_text *bytes, int *status);
 
-/* Adds the canonical bytes of the trace. */
-void cs_trace_text(const struct cs_trace *trace, struct cs_text *out);
-
 /* The command `test` with --random. */
 int cs_test_random(const struct cs_args *args);
 

@@ -196,18 +196,3 @@ struct cs_trace *cs_load_trace(struct cs_arena *arena, const char *path,
     cs_text_free(&own);
     return trace;
 }
-
-void cs_trace_text(const struct cs_trace *trace, struct cs_text *out)
-{
-    size_t room = 4096;
-    char *line = cs_arena_take(trace->arena, room);
-    for (size_t i = 0; i < trace->count; i++) {
-        size_t length = cs_record_line(&trace->records[i], line, room);
-        if (length >= room) {
-            room = 2 * length;
-            line = cs_arena_take(trace->arena, room);
-            length = cs_record_line(&trace->records[i], line, room);
-        }
-        cs_text_add(out, line, length);
-    }
-}

@@ -596,9 +596,7 @@ static void take_from(struct judge *judge, size_t first)
 {
     const struct cs_trace *trace = judge->world->trace;
     for (size_t i = first; i < trace->count; i++) {
-        if (trace->records[i].kind != CS_KIND_EAGER) {
-            take(judge, &trace->records[i]);
-        }
+        take(judge, &trace->records[i]);
     }
 }
 

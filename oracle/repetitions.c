@@ -137,6 +137,7 @@ const struct cs_trace *cs_oracle_note_repetitions(struct cs_arena *arena,
         }
         if (copy == nullptr) {
             copy = cs_trace_new(arena);
+            copy->eager = trace->eager;
             for (size_t k = 0; k + 1 < trace->count; k++) {
                 cs_trace_add(copy, &trace->records[k]);
             }

@@ -6,16 +6,6 @@
 #include "oracle/observed/infrastructure.h"
 #include "oracle/observed/pair.h"
 
-/* The place of a record in the trace, where those of an eager run have no number. */
-static size_t place_of(const struct cs_trace *trace, uint64_t seq)
-{
-    size_t place = (size_t)seq - 1;
-    while (place < trace->count && trace->records[place].seq != seq) {
-        place++;
-    }
-    return place;
-}
-
 static bool starts_with(const char *text, const char *prefix)
 {
     return strncmp(text, prefix, strlen(prefix)) == 0;
@@ -59,9 +49,7 @@ enum cs_failure_type cs_told_failure_type(const struct cs_observed *world, uint6
 {
     const struct cs_trace *trace = world->trace;
     const struct cs_record *root = nullptr;
-    size_t place = 0;
-    while (seq > 0 && (place = place_of(trace, seq)) < trace->count) {
-        const struct cs_record *record = &trace->records[place];
+    for (const struct cs_record *record; (record = cs_trace_find(trace, seq)) != nullptr;) {
         bool is_root = record->kind == CS_KIND_FAULT || record->kind == CS_KIND_ACTION;
         root = is_root ? record : root;
         if (record->kind == CS_KIND_ACTION || record->cause >= seq) {
@@ -130,8 +118,8 @@ static bool is_in_force(const struct cs_observed *world, const struct cs_record 
     }
     const struct cs_trace *trace = world->trace;
     const char *part = nullptr; /* a fault domain or array, whose faults are not in that list */
-    for (size_t i = record->cause == 0 ? trace->count : place_of(trace, record->cause);
-         i < trace->count; i++) {
+    for (size_t i = record->cause == 0 ? trace->count : (size_t)record->cause - 1; i < trace->count;
+         i++) {
         const struct cs_record *other = &trace->records[i];
         if (other->kind == CS_KIND_FAULT && other->cause == record->cause &&
             (strcmp(other->what, "FailDomain") == 0 || strcmp(other->what, "FailArray") == 0)) {
@@ -151,8 +139,8 @@ enum { FIRST_COPY = 1, SECOND_COPY = 2, ALL_COPIES = 3 };
 /* The verb of the action that a note is about. */
 static const char *verb_of(const struct cs_observed *world, const struct cs_record *note)
 {
-    size_t place = note->cause == 0 ? world->trace->count : place_of(world->trace, note->cause);
-    return place < world->trace->count ? world->trace->records[place].what : nullptr;
+    const struct cs_record *action = cs_trace_find(world->trace, note->cause);
+    return action == nullptr ? nullptr : action->what;
 }
 
 /* The copies that the note at this place of the trace tells of, if they are still gone. */

@@ -38,7 +38,6 @@ static bool happens(const struct cs_record *record)
     case CS_KIND_WORK:
     case CS_KIND_QUORUM:
     case CS_KIND_BLOCKER:
-    case CS_KIND_EAGER:
         return record->t_us > 0;
     default:
         return record->t_us > 0 || record->what == nullptr ||

@@ -23,7 +23,7 @@ static struct cs_trace *declared_trace(struct cs_arena *arena,
                                        const struct cs_replications *replications)
 {
     struct cs_trace declared = *replications->head;
-    declared.count = declared.numbered = (size_t)replications->options.declared;
+    declared.count = (size_t)replications->options.declared;
     return cs_trace_continue(arena, &declared);
 }
 
@@ -129,8 +129,7 @@ size_t cs_replication_records(const struct cs_trace *trace)
 {
     size_t count = 0;
     for (size_t i = 0; i < trace->count; i++) {
-        const enum cs_kind kind = trace->records[i].kind;
-        count += kind != CS_KIND_BLOCKER && kind != CS_KIND_EAGER;
+        count += trace->records[i].kind != CS_KIND_BLOCKER;
     }
     return count;
 }

@@ -40,8 +40,7 @@ struct cs_replication {
 struct cs_replication cs_replicate(struct cs_replicator *replicator, uint64_t seed,
                                    uint32_t replication);
 
-/* About how many records a replication of this run has: it leaves out the blockers, and is
- * never eager. */
+/* About how many records a replication of this run has: it leaves out the blockers. */
 size_t cs_replication_records(const struct cs_trace *trace);
 
 #endif

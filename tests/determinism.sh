@@ -67,6 +67,8 @@ while IFS= read -r scenario; do
     run "$folder/trace.with" "$first" run --eager --trace - "$scenario"
     grep -v '"kind":"eager"' "$folder/trace.with" >"$folder/trace.eager"
     same "--eager" trace.eager
+    run "$folder/json.eager" "$first" run --eager --json --runs 3 "$scenario"
+    same "--eager" json.eager
 done < <(find "$root/scenarios" -name '*.json' -not -path '*/designs/*' \
     -not -name '*schema*.json' | LC_ALL=C sort)
 

@@ -10,20 +10,9 @@
 bool cs_format_trace(const struct cs_report *report, const struct cs_report_tools *tools,
                      struct cs_text *out, struct cs_text *why)
 {
-    const struct cs_trace *trace = report->story->trace;
-    size_t room = 4096;
-    char *line = cs_arena_take(trace->arena, room);
     (void)tools;
     (void)why;
-    for (size_t i = 0; i < trace->count; i++) {
-        size_t length = cs_record_line(&trace->records[i], line, room);
-        if (length >= room) {
-            room = 2 * length;
-            line = cs_arena_take(trace->arena, room);
-            length = cs_record_line(&trace->records[i], line, room);
-        }
-        cs_text_add(out, line, length);
-    }
+    cs_trace_text(report->story->trace, out);
     return true;
 }
 

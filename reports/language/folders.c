@@ -136,6 +136,7 @@ const struct cs_trace *cs_trace_without_folders(struct cs_arena *arena,
         }
         cs_trace_add(copy, &record);
     }
+    copy->eager = trace->eager;
     copy->digests = trace->digests;
     copy->without_digests = false;
     return copy;

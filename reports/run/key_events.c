@@ -336,7 +336,7 @@ static void find_items(struct teller *teller)
     teller->items = CS_NEW_ARRAY(teller->arena, struct item, trace->count + room);
     for (size_t i = 0; i < trace->count; i++) {
         const struct cs_record *record = &trace->records[i];
-        enum cs_event_kind kind = record->seq == 0 || cs_story_is_setup(teller->story, record)
+        enum cs_event_kind kind = cs_story_is_setup(teller->story, record)
                                       ? CS_EVENT_KINDS
                                       : kind_of(teller->story, record);
         add(teller, kind, kind == CS_EVENT_KINDS ? nullptr : record, nullptr);

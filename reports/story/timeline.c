@@ -70,7 +70,6 @@ static bool is_detail(const struct maker *maker, const struct cs_record *record)
     case CS_KIND_CALL:
     case CS_KIND_NOTE:
     case CS_KIND_BLOCKER:
-    case CS_KIND_EAGER:
     case CS_KIND_RESERVE:
         return true;
     case CS_KIND_FAULT:
@@ -294,9 +293,6 @@ struct cs_timeline *cs_timeline_make(const struct cs_story *story, bool all)
     maker.told = CS_NEW_ARRAY(story->arena, const struct cs_record *, trace->count + 1);
     for (size_t i = 0; i < trace->count; i++) {
         const struct cs_record *record = &trace->records[i];
-        if (record->seq == 0) {
-            continue;
-        }
         if (!all &&
             (is_detail(&maker, record) || is_folded(&maker, i) || says_the_same(&maker, i))) {
             pass_on(&maker, record);

@@ -6,8 +6,7 @@
  * out is the same action. */
 static bool is_action(const struct cs_record *record)
 {
-    return record->kind == CS_KIND_ACTION ? record->seq != 0
-                                          : record->kind == CS_KIND_FAULT && record->cause == 0;
+    return record->kind == CS_KIND_ACTION || (record->kind == CS_KIND_FAULT && record->cause == 0);
 }
 
 static bool is_same_action(const struct cs_record *a, const struct cs_record *b)

@@ -71,8 +71,7 @@ static struct cs_golden golden_from(const struct cs_story *story, uint64_t first
     cs_text_printf(&all, "%s\n", head);
     for (size_t i = 0; i < trace->count; i++) {
         const struct cs_record *record = &trace->records[i];
-        if (record->seq < first || record->kind == CS_KIND_EAGER ||
-            !cs_kind_info(record->kind)->story) {
+        if (record->seq < first || !cs_kind_info(record->kind)->story) {
             continue;
         }
         struct cs_text clean = {0};

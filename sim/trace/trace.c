@@ -20,8 +20,6 @@ void cs_trace_reserve(struct cs_trace *trace, size_t room)
     trace->room = room;
     trace->records = cs_arena_grow(trace->arena, trace->records, trace->count, trace->room,
                                    sizeof *trace->records);
-    trace->places = cs_arena_grow(trace->arena, trace->places, trace->numbered, trace->room,
-                                  sizeof *trace->places);
 }
 
 static void grow(struct cs_trace *trace)
@@ -52,16 +50,31 @@ static const char *keep(struct cs_trace *trace, const char *text)
     return text == nullptr ? nullptr : cs_names_keep_text(trace->names, text);
 }
 
-void cs_trace_add(void *argument, const struct cs_record *record)
+static struct cs_record *next_record(struct cs_trace *trace)
 {
-    struct cs_trace *trace = argument;
     if (trace->count == trace->room) {
         grow(trace);
     }
-    if (record->kind != CS_KIND_EAGER) {
-        trace->places[trace->numbered++] = trace->count;
+    return &trace->records[trace->count++];
+}
+
+static struct cs_record *next_eager_record(struct cs_trace *trace)
+{
+    struct cs_eager_records *eager = &trace->eager;
+    if (eager->count == eager->room) {
+        eager->room = eager->room == 0 ? FIRST_ROOM : 2 * eager->room;
+        eager->list = cs_arena_grow(trace->arena, eager->list, eager->count, eager->room,
+                                    sizeof *eager->list);
     }
-    struct cs_record *copy = &trace->records[trace->count++];
+    eager->list[eager->count].after = trace->count;
+    return &eager->list[eager->count++].record;
+}
+
+void cs_trace_add(void *argument, const struct cs_record *record)
+{
+    struct cs_trace *trace = argument;
+    struct cs_record *copy = record->kind == CS_KIND_EAGER ? next_eager_record(trace)
+                                                           : next_record(trace);
     *copy = *record;
     copy->subject = keep(trace, record->subject);
     copy->object = keep(trace, record->object);
@@ -76,10 +89,10 @@ void cs_trace_add(void *argument, const struct cs_record *record)
 
 const struct cs_record *cs_trace_find(const struct cs_trace *trace, uint64_t seq)
 {
-    if (seq == 0 || seq > trace->numbered) {
+    if (seq == 0 || seq > trace->count) {
         return nullptr;
     }
-    const struct cs_record *record = &trace->records[trace->places[seq - 1]];
+    const struct cs_record *record = &trace->records[seq - 1];
     return record->seq == seq ? record : nullptr;
 }
 

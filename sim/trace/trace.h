@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "sim/base/arena.h"
+#include "sim/base/text.h"
 #include "sim/trace/record.h"
 
 /* Two digests, kept while records go by: of all bytes (equal whenever a run is repeated), and of
@@ -27,14 +28,25 @@ uint64_t cs_digest_bytes(uint64_t digest, const char *bytes, size_t length);
  * NUL, as snprintf does: a result of `size` or more means that it did not fit. */
 size_t cs_record_line(const struct cs_record *record, char *buffer, size_t size);
 
-/* Records one after the other, all texts owned by the arena they were collected in. */
+struct cs_eager_record {
+    size_t after; /* count of the numbered records before it */
+    struct cs_record record;
+};
+
+/* The heartbeats, polls and renewals of an eager run. They are kept apart from the numbered records
+ * and only written out again, so that they can't change a verdict or a report. */
+struct cs_eager_records {
+    struct cs_eager_record *list;
+    size_t count, room;
+};
+
+/* The numbered records one after the other, all texts owned by the arena they were collected in. */
 struct cs_trace {
     struct cs_arena *arena;
     struct cs_record *records;
     size_t count;
     size_t room;
-    size_t *places;   /* where the numbered records are: all but those of kind EAGER */
-    size_t numbered;
+    struct cs_eager_records eager;
     struct cs_digests digests;
     bool without_digests; /* set before the first record: nobody will ask for them */
     struct cs_names *names; /* equal texts are stored once: compare them by pointer */
@@ -60,6 +72,9 @@ struct cs_trace *cs_trace_resume(struct cs_arena *arena, struct cs_trace *base);
 
 /* A sink (argument: struct cs_trace *) that keeps a copy of each record. */
 void cs_trace_add(void *trace, const struct cs_record *record);
+
+/* Adds the canonical bytes of the trace to `out`, with the eager records in their places. */
+void cs_trace_text(const struct cs_trace *trace, struct cs_text *out);
 
 /* The record numbered `seq`; NULL when there is none. */
 const struct cs_record *cs_trace_find(const struct cs_trace *trace, uint64_t seq);

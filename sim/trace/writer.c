@@ -103,3 +103,33 @@ size_t cs_record_line(const struct cs_record *record, char *buffer, size_t size)
     }
     return out.at;
 }
+
+/* Space for a line, which grows with the longest one. */
+struct line {
+    struct cs_arena *arena;
+    char *bytes;
+    size_t room;
+};
+
+static void add_line(struct line *line, const struct cs_record *record, struct cs_text *out)
+{
+    const size_t length = cs_record_line(record, line->bytes, line->room);
+    if (length >= line->room) {
+        line->room = 2 * length;
+        line->bytes = cs_arena_take(line->arena, line->room);
+        (void)cs_record_line(record, line->bytes, line->room);
+    }
+    cs_text_add(out, line->bytes, length);
+}
+
+void cs_trace_text(const struct cs_trace *trace, struct cs_text *out)
+{
+    struct line line = {.arena = trace->arena};
+    const struct cs_eager_records *eager = &trace->eager;
+    for (size_t i = 0, k = 0; i < trace->count; i++) {
+        add_line(&line, &trace->records[i], out);
+        for (; k < eager->count && eager->list[k].after == i + 1; k++) {
+            add_line(&line, &eager->list[k].record, out);
+        }
+    }
+}

@@ -86,10 +86,9 @@ static struct cs_estimate *downtimes_of(const struct cs_ends *ends,
     return all;
 }
 
-/* Confirms a design that was screened in few years, which is a matter of luck, or whose downtime
- * depends on which confirmation corrects it: the screening may have missed an outage that this
- * design no longer has. False: interrupted. */
-static bool confirm_if_in_doubt(const struct cs_ends *ends, const struct cs_screened *screened)
+/* Whether the downtime of a screened design depends on which confirmation corrects it: the
+ * screening may have missed an outage that this design no longer has. */
+static bool is_correction_in_doubt(const struct cs_ends *ends, const struct cs_screened *screened)
 {
     constexpr double TOLERANCE = 0.1; /* of the downtime; assumed */
     const struct cs_confirmed *base = base_of(ends, screened->set);
@@ -99,12 +98,20 @@ static bool confirm_if_in_doubt(const struct cs_ends *ends, const struct cs_scre
             screened->causes[s].downtime_us.value +
             ends->after->evaluation->causes[s].downtime_us.value -
             cs_screened_of(ends->search, ends->after->set)->causes[s].downtime_us.value;
-        if (ends->search->effort.years > 0 ||
-            fabs(by_both - by_last) > fmax(TOLERANCE * by_last, (double)CS_MINUTE)) {
-            return cs_search_confirm(ends->search, screened->set) != nullptr;
+        if (fabs(by_both - by_last) > fmax(TOLERANCE * by_last, (double)CS_MINUTE)) {
+            return true;
         }
     }
-    return true;
+    return false;
+}
+
+/* Also confirms a design that was screened in a few simulated years, whose downtime is a matter of
+ * luck. False: interrupted. */
+static bool confirm_if_in_doubt(const struct cs_ends *ends, const struct cs_screened *screened)
+{
+    const bool is_in_doubt = ends->search->effort.years > 0 ||
+                             is_correction_in_doubt(ends, screened);
+    return !is_in_doubt || cs_search_confirm(ends->search, screened->set) != nullptr;
 }
 
 static void keep_unchanged(const struct cs_ends *ends, struct stage *stages, size_t steps,

@@ -1,6 +1,7 @@
 /* study/search/stages.h: downtimes and verdicts of designs that were only screened: intermediate
  * steps and alternatives. Their downtime is corrected by confirmed designs, or is itself confirmed
- * if those disagree. The search's arena owns the results. */
+ * if those disagree or the screening only sampled a few years. The search's arena owns the results.
+ */
 #ifndef CS_STUDY_SEARCH_STAGES_H
 #define CS_STUDY_SEARCH_STAGES_H
 

@@ -89,9 +89,21 @@ Test(spread, changes_neither_the_run_nor_with_the_threads)
 
 Test(spread, an_eager_run_is_repeated_as_often_and_tells_the_same_repetition)
 {
-    expect_is("@ run " PEOPLE " --trace a >x; @ run " PEOPLE " --eager --trace b >y; "
+    expect_is("@ run " PEOPLE " --trace a >x; @ run " PEOPLE " --eager --trace b >y; cmp x y && "
               "grep -v '\"kind\":\"eager\"' b | cmp a - && grep -c -m1 replication= b",
               0, "1\n");
+}
+
+Test(spread, the_trace_of_an_eager_run_gives_the_same_results_and_is_written_whole)
+{
+    expect_is(
+        "@ run " PEOPLE " --runs 1 --quiet --eager --trace all >x; "
+        "grep -v '\"kind\":\"eager\"' all >few; cmp -s all few || echo differ; "
+        "for t in few all; do cp $t t; { @ judge t --details; @ judge t --json; @ explain t e1; "
+        "@ report t -o $t.html -o $t.jsonl; } >x; grep -v \"$t[.]\" x >$t.txt; done; "
+        "cmp few.txt all.txt && cmp few.html all.html && "
+        "grep -n '\"kind\":\"eager\"' all >x && grep -n '\"kind\":\"eager\"' all.jsonl | cmp x -",
+        0, "differ\n");
 }
 
 /* Nobody has to ask for the range, and a single run has none. */

@@ -167,9 +167,9 @@ Test(sql, results_come_each_third_of_the_timeout_and_at_least_five_seconds_apart
         (void)cs_run(arena, cs_test_scenario(arena, text), &options, NULL);
         cs_time last = -1;
         int seen = 0;
-        for (size_t k = 0; k < trace->count; k++) {
-            const struct cs_record *record = &trace->records[k];
-            if (record->kind != CS_KIND_EAGER || !is(record->what, "sp_server_diagnostics")) {
+        for (size_t k = 0; k < trace->eager.count; k++) {
+            const struct cs_record *record = &trace->eager.list[k].record;
+            if (!is(record->what, "sp_server_diagnostics")) {
                 continue;
             }
             if (last >= 0) {

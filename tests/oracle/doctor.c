@@ -544,11 +544,9 @@ static struct cs_trace *as_trace(struct cs_arena *arena, const struct cs_trace *
 {
     struct cs_trace *result = cs_trace_new(arena);
     result->records = draft->records;
-    result->places = CS_NEW_ARRAY(arena, size_t, draft->count);
-    result->count = result->numbered = result->room = draft->count;
+    result->count = result->room = draft->count;
     for (size_t i = 0; i < draft->count; i++) {
         struct cs_record *record = &draft->records[i];
-        result->places[i] = i;
         if (i == draft->strange) {
             record->subject = keep(base, record->subject);
             record->object = keep(base, record->object);

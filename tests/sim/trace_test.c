@@ -72,12 +72,7 @@ Test(trace, a_line_that_does_not_fit_is_measured_and_nothing_is_overrun)
 static char *printed(const struct cs_trace *trace)
 {
     struct cs_text text = {0};
-    for (size_t i = 0; i < trace->count; i++) {
-        size_t size = cs_record_line(&trace->records[i], NULL, 0) + 1;
-        char *line = malloc(size);
-        cs_text_add(&text, line, cs_record_line(&trace->records[i], line, size));
-        free(line);
-    }
+    cs_trace_text(trace, &text);
     return text.bytes;
 }
 
@@ -114,6 +109,7 @@ Test(trace, what_was_written_is_read_back_byte_for_byte_with_the_same_digests)
     struct cs_trace *again = cs_trace_read(arena, bytes, strlen(bytes), &error);
     cr_assert_not_null(again, "line %zu column %zu: %s", error.line, error.column, error.text);
     cr_assert_eq(again->count, trace->count);
+    cr_assert_eq(again->eager.count, 100);
     cr_assert_eq(again->digests.bytes, trace->digests.bytes);
     cr_assert_eq(again->digests.story, trace->digests.story);
     char *twice = printed(again);

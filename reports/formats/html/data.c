@@ -133,7 +133,6 @@ static bool is_told(const struct writer *writer, const struct cs_record *record)
 {
     switch ((int)record->kind) {
     case CS_KIND_BLOCKER:
-    case CS_KIND_EAGER:
         return false;
     case CS_KIND_DECLARE:
     case CS_KIND_SET:
@@ -198,7 +197,7 @@ static void read_records(struct writer *writer)
     writer->told = CS_NEW_ARRAY(arena, const struct cs_record *, room);
     for (size_t i = trace->count; i-- > 0;) {
         const struct cs_record *record = &trace->records[i];
-        if (record->seq != 0 && (writer->place[record->seq] != 0 || is_told(writer, record))) {
+        if (writer->place[record->seq] != 0 || is_told(writer, record)) {
             writer->place[record->seq] = 1;
             writer->place[record->cause] = 1;
         }
@@ -206,7 +205,7 @@ static void read_records(struct writer *writer)
     writer->place[0] = 0;
     for (size_t i = 0; i < trace->count; i++) {
         const struct cs_record *record = &trace->records[i];
-        if (record->seq != 0 && writer->place[record->seq] != 0) {
+        if (writer->place[record->seq] != 0) {
             read_sentence(writer, record);
             writer->told[writer->count++] = record;
             writer->place[record->seq] = writer->count;
