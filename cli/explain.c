@@ -83,7 +83,7 @@ static const struct cs_option options[] = {
     {"replication", "N",
      "explain the run with the Nth set of random numbers (default: as run does)"},
     {"until", "DURATION", "end time (default: scenario's)"},
-    {"eager", nullptr, "simulate every heartbeat and poll: slow, same trace"},
+    {"eager", nullptr, "simulate every heartbeat and poll: slow, same result"},
     CS_END,
 };
 

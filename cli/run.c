@@ -227,7 +227,7 @@ static const struct cs_option options[] = {
      "tell the run with the Nth set of random numbers (default: a typical one); in campaign, this "
      "is a duration"},
     {"permute", "N", "reorder simultaneous events (default: 0, usual order)"},
-    {"eager", nullptr, "simulate every heartbeat and poll: slow, same trace"},
+    {"eager", nullptr, "simulate every heartbeat and poll: slow, same result"},
     CS_END,
 };
 

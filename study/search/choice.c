@@ -111,6 +111,7 @@ void cs_choice_screen(struct cs_space *space)
         }
     }
     cs_space_evaluate(space, sets, count);
+    space->corrected = cs_space_point(space, completed(space, 0, space->problem.corrections));
     screen_unmasked(space, full);
     for (size_t i = 0; i < CS_UPGRADES_MAX && !space->interrupted; i++) {
         if (cs_has_upgrade(all & ~full, i)) {

@@ -15,8 +15,8 @@ struct cs_chosen {
     bool is_cut_short; /* the search hit its effort limit: a cheaper set may exist */
 };
 
-/* Evaluates each upgrade alone, and the full set of compatible upgrades with and without it. Call
- * this before the functions below. */
+/* Evaluates each upgrade alone, the full set of compatible upgrades with and without it, and the
+ * corrections together. Call this before the functions below. */
 void cs_choice_screen(struct cs_space *space);
 
 /* The cheapest set whose values are within `limits`; the least downtime breaks a tie. After `most`

@@ -1,6 +1,8 @@
 /* Measures progress towards targets that are missed. */
 #include "study/search/progress.h"
 
+#include <math.h>
+
 /* A gain below a tenth of the value is negligible, as for recommendations (cs_is_notable). */
 constexpr int NOTABLE_PART = 10;
 
@@ -63,9 +65,17 @@ bool cs_meets_what_can_be(const struct cs_space *space, const double *values, si
     return meets;
 }
 
-/* One target's shortfall: each limit's excess relative to its value without upgrades, summed and
- * divided by the number of limits missed without upgrades. A value without upgrades counts as at
- * least a tenth of the sum of these values for the target. */
+/* The value that gains are measured against: that of the design with its free corrections, if they
+ * lower it. Beside the months of downtime that a wrong address costs, nothing else would count. */
+static double baseline_of(const struct cs_space *space, size_t limit)
+{
+    const double original = space->points[0]->values[limit];
+    return space->corrected == nullptr ? original : fmin(original, space->corrected->values[limit]);
+}
+
+/* One target's shortfall: each limit's excess relative to its baseline, summed and divided by the
+ * number of limits missed without upgrades. A baseline counts as at least a tenth of the sum of the
+ * target's baselines. */
 static double shortfall_of(const struct cs_space *space, const double *values, struct span span)
 {
     const double *original = space->points[0]->values;
@@ -73,11 +83,11 @@ static double shortfall_of(const struct cs_space *space, const double *values, s
     double sum = 0.0;
     size_t count = 0;
     for (size_t g = span.first; g < span.end; g++) {
-        whole += original[g];
+        whole += baseline_of(space, g);
         count += misses(space, original, g);
     }
     for (size_t g = span.first; g < span.end; g++) {
-        double scale = original[g] > whole / NOTABLE_PART ? original[g] : whole / NOTABLE_PART;
+        const double scale = fmax(baseline_of(space, g), whole / NOTABLE_PART);
         if (misses(space, values, g)) {
             sum += (values[g] - space->problem.limits[g]) /
                    (scale + space->problem.terms[g].least_gain + 1.0);
@@ -124,7 +134,7 @@ struct cs_point *cs_furthest_point(const struct cs_space *space, int64_t cents)
 double cs_negligible_gain(const struct cs_space *space, size_t limit, double value, bool is_free)
 {
     const struct cs_limit_terms *terms = &space->problem.terms[limit];
-    double gain = is_free ? 0.0 : terms->least_share * space->points[0]->values[limit];
+    double gain = is_free ? 0.0 : terms->least_share * baseline_of(space, limit);
     gain = terms->least_gain > gain ? terms->least_gain : gain;
     return value / NOTABLE_PART > gain ? value / NOTABLE_PART : gain;
 }

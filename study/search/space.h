@@ -9,7 +9,7 @@
 struct cs_limit_terms {
     size_t target;      /* a target's limits are adjacent; it is met if all of them are */
     double least_gain;  /* a smaller gain is negligible */
-    double least_share; /* of the value without upgrades: a smaller gain is worth no purchase */
+    double least_share; /* of the baseline (progress.c): a smaller gain is worth no purchase */
 };
 
 /* What a search needs to know. Values are never negative, and less is better. */
@@ -48,7 +48,8 @@ struct cs_space {
     struct cs_search_problem problem;
     struct cs_point **points; /* in the order of their evaluation */
     size_t count, room;
-    struct cs_effects *effects;                /* by value */
+    const struct cs_point *corrected; /* the set of the corrections; NULL before the screening */
+    struct cs_effects *effects;       /* by value */
     cs_upgrade_set conflicts[CS_UPGRADES_MAX]; /* by upgrade: its known conflicts */
     struct cs_map *allowed;                    /* answers of `allows` */
     bool interrupted;                          /* nothing is evaluated any more */

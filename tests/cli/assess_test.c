@@ -483,6 +483,16 @@ Test(assess, the_downtime_after_a_correction_is_that_of_the_corrected_design)
     expect_is(AT_NODE("--target 'Log in=99.98%'"), 0, "true\n");
 }
 
+Test(assess, a_corrected_flaw_does_not_make_the_purchases_look_negligible)
+{
+    expect_is("@ init design good.json --template xprotect --target 'Log in=99.99%' >o; "
+              "sed 's#\"http://VMS\"#\"http://N1\"#' good.json >d.json; "
+              "for it in good d; do @ assess $it.json --years 300 --report $it.out.json >o; done; "
+              "jq -s '[.[].steps[-1].downtime_us.value] | .[1] / .[0] | . > 0.9 and . < 1.1' "
+              "good.out.json d.out.json",
+              0, "true\n");
+}
+
 Test(assess, threads_change_no_byte)
 {
     expect_is(DESIGN

@@ -178,6 +178,18 @@ Test(capacity, advice_gives_no_common_size_to_standbys_that_need_different_ones)
                  "to 800 Mbit/s", "what each needs");
 }
 
+/* After a single failure, only the first standby of the pool takes over. */
+Test(capacity, each_standby_of_a_pool_gets_the_disk_for_its_largest_server)
+{
+    expect_is(
+        "printf 'Recorder,Cameras,Bit rate (Mbit/s),Role,Video storage\\nA,120,4,,\\nB,200,4,,\\n"
+        "S,,,Standby,1 TB\\nT,,,Standby,2 TB\\n' >t.csv; "
+        "@ init design d.json --recorders t.csv" LOSS " >notes; "
+        "@ assess d.json --save e.json >o; "
+        "jq -c '[.XProtect.Components[].VideoStorage // empty]' e.json",
+        0, "[\"18 TB\",\"18 TB\"]\n");
+}
+
 Test(capacity, a_run_that_ends_before_the_disk_is_full_does_not_pass)
 {
     expect_status(SHARED WITH("--standby-storage '1 TB'") "true", 0);

@@ -263,6 +263,21 @@ Test(choice, a_small_share_of_a_missed_goal_is_worth_a_setting_but_no_purchase)
     cr_expect_eq(cs_choose(screened(&world), PLENTY).point->set, 0x2F);
 }
 
+/* A flaw can be a thousand times as large as everything else. Upgrade 7 corrects it for nothing. */
+Test(choice, a_flaw_that_costs_nothing_to_correct_changes_no_purchase)
+{
+    for (int percent = 1; percent <= 30; percent++) {
+        struct world world = plain_world(20.0);
+        world.terms[0].least_share = percent / 100.0;
+        const cs_upgrade_set sound = cs_choose(screened(&world), PLENTY).point->set;
+        world.causes[CAUSES - 1] = (struct cause){{250000.0}, {0x80}};
+        world.prices[7] = (struct cs_price){};
+        world.corrections = 0x80;
+        cr_expect_eq(cs_choose(screened(&world), PLENTY).point->set, sound | 0x80, "%d %%",
+                     percent);
+    }
+}
+
 /* Upgrade 5 meets the second limit by saving 5. Nothing meets the first. */
 Test(choice, a_negligible_gain_is_bought_to_meet_what_can_be_met_of_a_target)
 {

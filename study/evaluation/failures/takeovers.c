@@ -179,12 +179,11 @@ static void add_standby(struct cs_arena *arena, const struct cs_design *design, 
     kind->given_disk = it->size.storage;
 }
 
-static void add_takeover(const struct cs_design *design, const struct cs_single_takeover *it,
-                         struct cs_standby_need *kind)
+/* `title`: of the failure; nullptr if this kind of standby only takes over after several. */
+static void add_takeover(const struct cs_recorder *recorder, const struct cs_single_takeover *it,
+                         const char *title, struct cs_standby_need *kind)
 {
-    const struct cs_recorder *recorder = &design->components[it->recorder].recorder;
     const double rate = cs_write_rate(recorder, recorder->cameras) / CS_SECOND;
-    const char *title = it->failure->title;
     raise_need(&kind->intake, (struct cs_need){(double)cs_intake_of(recorder), title, 0});
     if (it->longest > 0) {
         raise_need(&kind->usual_disk, (struct cs_need){rate * (double)it->usual, title, it->usual});
@@ -255,7 +254,13 @@ struct cs_failover_needs cs_failover_needs_of(struct cs_arena *arena,
         }
     }
     for (size_t i = 0; i < all.count; i++) {
-        add_takeover(design, &all.list[i], &kinds[kind[all.list[i].standby]]);
+        const struct cs_single_takeover *it = &all.list[i];
+        const struct cs_recorder *recorder = &design->components[it->recorder].recorder;
+        add_takeover(recorder, it, it->failure->title, &kinds[kind[it->standby]]);
+        /* Any other standby of the server takes over if that one is busy or down. */
+        for (int k = 0; k < recorder->n_standbys; k++) {
+            add_takeover(recorder, it, nullptr, &kinds[kind[recorder->standbys[k]]]);
+        }
     }
     sort_kinds(kinds, needs.n_standbys);
     add_links(arena, design, all.links, &needs);
