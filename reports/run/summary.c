@@ -308,6 +308,7 @@ static bool is_missed_alike(const struct cs_report *report, const struct cs_summ
            cs_is_same_service_family(one->served->told->id, other->served->told->id) &&
            other->target->verdict == CS_VERDICT_FAIL && one->target->runs > 1 &&
            other->target->misses == one->target->misses &&
+           cs_same_text(cs_target_qualifier(one->target), cs_target_qualifier(other->target)) &&
            cs_same_text(cs_target_limit(report, one->target),
                         cs_target_limit(report, other->target));
 }
@@ -327,9 +328,12 @@ static void say_missed(struct cs_summary *summary)
          it++) {
         servers += is_missed_alike(summary->report, row, it) ? it->count : 0;
     }
-    const char *name = servers > row->count
-                           ? cs_summary_name(report, services, row->served, servers)
-                           : row->name;
+    const char *name = row->name;
+    if (servers > row->count) {
+        name = cs_arena_printf(report->story->arena, "%s%s",
+                               cs_summary_name(report, services, row->served, servers),
+                               cs_target_qualifier(row->target));
+    }
     const size_t count = cs_targets_asked(services->targets, CS_VERDICT_FAIL);
     const char *text = cs_target_missed(report, row->target, name, true);
     summary->missed = count == 1 ? text

@@ -339,10 +339,7 @@ static void list_rows(const struct cs_report *report, struct cs_summary_services
     for (size_t i = 0; i < services->n_rows; i++) {
         struct cs_summary_row *row = &services->rows[i];
         const struct cs_target *target = row->target;
-        /* ", data loss" */
-        const char *what = target == nullptr
-                               ? ""
-                               : target->name + strlen(cs_story_name(target->subject));
+        const char *what = target == nullptr ? "" : cs_target_qualifier(target);
         const char *service = row->served == nullptr ? nullptr : row_name(report, services, row);
         row->name = service == nullptr ? (target == nullptr ? "" : target->name)
                                        : cs_arena_printf(arena, "%s%s", service, what);

@@ -262,6 +262,11 @@ const char *cs_target_found(const struct cs_report *report, const struct cs_targ
                                             : span_of(report, target->longest);
 }
 
+const char *cs_target_qualifier(const struct cs_target *target)
+{
+    return target->name + strlen(cs_story_name(target->subject));
+}
+
 /* Says how a target is missed with one of four texts: in some runs, in all, by how much, and
  * without a figure. */
 static const char *missed_text(const struct cs_report *report, const struct cs_target *target,
@@ -270,7 +275,7 @@ static const char *missed_text(const struct cs_report *report, const struct cs_t
     const struct cs_story *story = report->story;
     const char *limit = cs_target_limit(report, target);
     /* ", server failure" ends the name of a row, but belongs to the limit in a sentence. */
-    const char *what = target->name + strlen(cs_story_name(target->subject));
+    const char *what = cs_target_qualifier(target);
     if (what[0] != '\0' && strlen(name) > strlen(what)) {
         name = cs_arena_text(story->arena, name, strlen(name) - strlen(what));
         limit = CS_FILLED(story->arena, story->language, CS_T_HEAD_LIMIT_FOR, {"limit", limit},

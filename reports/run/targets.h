@@ -86,6 +86,9 @@ const char *cs_target_verdict(const struct cs_report *report, const struct cs_ta
 const char *cs_target_missed(const struct cs_report *report, const struct cs_target *target,
                              const char *name, bool counts_runs);
 
+/* What follows the service in the target's name: ", server failure", ", data loss"; or "". */
+const char *cs_target_qualifier(const struct cs_target *target);
+
 /* "1 of 4 targets missed", "All 4 targets met", of those that were tested; "" when none was. */
 const char *cs_targets_text(const struct cs_report *report, const struct cs_targets *targets);
 
