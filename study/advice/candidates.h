@@ -61,6 +61,7 @@ struct cs_candidate {
     struct cs_changes changes;
     bool is_last_resort; /* it only postpones the outage: a run needs it for a target, or not at all
                           */
+    bool is_makeshift;   /* a part of another candidate, for a budget that is too small for it */
     bool adds_part;      /* that the design lacks; else it corrects what is there */
     /* The design review has an error or warning about what it changes, and that is peculiar to this
      * design: Windows' own default is no flaw. */

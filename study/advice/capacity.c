@@ -45,55 +45,78 @@ static struct cs_failover_needs needs_in(const struct cs_evidence *e)
     return needs;
 }
 
+/* New sizes of a standby; 0: it is large enough in that respect. */
+struct sizes {
+    double intake, disk;
+};
+
+static struct sizes sizes_for(const struct cs_standby_need *it)
+{
+    return (struct sizes){
+        is_short(it->given_intake, it->intake) ? rounded_up(it->intake.value) : 0,
+        is_short(it->given_disk, it->longest_disk) ? rounded_up(it->longest_disk.value) : 0};
+}
+
+static void enlarge(struct cs_arena *arena, const char *standby, struct sizes sizes,
+                    struct cs_candidate *c)
+{
+    if (sizes.intake > 0) {
+        cs_candidate_set(arena, c, cs_as_json(arena, cs_say_rate(arena, sizes.intake)),
+                         "XProtect.Components[%s].MaxIntake", standby);
+    }
+    if (sizes.disk > 0) {
+        cs_candidate_set(arena, c, cs_as_json(arena, cs_say_bytes(arena, sizes.disk)),
+                         "XProtect.Components[%s].VideoStorage", standby);
+    }
+}
+
+static void name_sizes(struct cs_arena *arena, struct sizes most, bool differ,
+                       struct cs_candidate *c)
+{
+    const char *intake = cs_say_rate(arena, most.intake), *disk = cs_say_bytes(arena, most.disk);
+    c->title = most.disk == 0     ? CS_T_ADVICE_STANDBY_INTAKE
+               : most.intake == 0 ? CS_T_ADVICE_STANDBY_DISK
+                                  : CS_T_ADVICE_STANDBY_SIZE;
+    c->words.value = most.disk == 0     ? intake
+                     : most.intake == 0 ? disk
+                                        : cs_arena_printf(arena, "%s and %s", disk, intake);
+    if (differ) {
+        c->words.value = cs_advice_text(arena, CS_T_ADVICE_EACH_ITS_OWN, &c->words);
+    }
+}
+
+/* `place` 0: all standbys that are too small. 1: only those that take over after a single failure,
+ * if there are others. */
 bool cs_propose_standby_size(const struct cs_evidence *e, int place, struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
-    if (place > 0 || !has_sizes(design, false)) {
+    if (place > (e->is_search ? 1 : 0) || !has_sizes(design, false)) {
         return false;
     }
     const struct cs_failover_needs needs = needs_in(e);
     struct cs_server_names servers = {};
-    double most_intake = 0, most_disk = 0;
-    bool sizes_differ = false;
+    struct sizes most = {};
+    bool differ = false;
     for (size_t k = 0; k < needs.n_standbys; k++) {
         const struct cs_standby_need *it = &needs.standbys[k];
-        const double intake = is_short(it->given_intake, it->intake) ? rounded_up(it->intake.value)
-                                                                     : 0;
-        const double disk = is_short(it->given_disk, it->longest_disk)
-                                ? rounded_up(it->longest_disk.value)
-                                : 0;
-        for (size_t i = 0; i < it->count && intake + disk > 0; i++) {
-            const char *name = design->components[it->components[i]].name;
-            if (intake > 0) {
-                cs_candidate_set(e->arena, c, cs_as_json(e->arena, cs_say_rate(e->arena, intake)),
-                                 "XProtect.Components[%s].MaxIntake", name);
+        const struct sizes sizes = sizes_for(it);
+        for (size_t i = 0; i < it->count && sizes.intake + sizes.disk > 0; i++) {
+            if (place == 1 && !needs.takes_over[it->components[i]]) {
+                c->is_makeshift = true;
+                continue;
             }
-            if (disk > 0) {
-                cs_candidate_set(e->arena, c, cs_as_json(e->arena, cs_say_bytes(e->arena, disk)),
-                                 "XProtect.Components[%s].VideoStorage", name);
-            }
+            differ |= servers.count > 0 && (sizes.intake != most.intake || sizes.disk != most.disk);
+            most = (struct sizes){fmax(most.intake, sizes.intake), fmax(most.disk, sizes.disk)};
+            enlarge(e->arena, design->components[it->components[i]].name, sizes, c);
             cs_server_names_add(e, &servers, it->components[i]);
         }
-        sizes_differ |= intake + disk > 0 && most_intake + most_disk > 0 &&
-                        (intake != most_intake || disk != most_disk);
-        most_intake = fmax(most_intake, intake);
-        most_disk = fmax(most_disk, disk);
     }
     c->purchases = servers.count;
-    c->title = most_disk == 0     ? CS_T_ADVICE_STANDBY_INTAKE
-               : most_intake == 0 ? CS_T_ADVICE_STANDBY_DISK
-                                  : CS_T_ADVICE_STANDBY_SIZE;
     c->words.name = cs_server_names_text(e, &servers);
-    c->words.value = most_disk == 0 ? cs_say_rate(e->arena, most_intake)
-                     : most_intake == 0
-                         ? cs_say_bytes(e->arena, most_disk)
-                         : cs_arena_printf(e->arena, "%s and %s", cs_say_bytes(e->arena, most_disk),
-                                           cs_say_rate(e->arena, most_intake));
-    if (sizes_differ) {
-        c->words.value = cs_advice_text(e->arena, CS_T_ADVICE_EACH_ITS_OWN, &c->words);
-    }
-    c->detail = cs_arena_printf(e->arena, "%d", servers.count);
-    return servers.count > 0;
+    name_sizes(e->arena, most, differ, c);
+    c->detail = c->is_makeshift ? "first" : cs_arena_printf(e->arena, "%d", servers.count);
+    c->drawback = c->is_makeshift ? CS_T_ADVICE_FIRST_STANDBYS_BUT : c->drawback;
+    return servers.count > 0 && (place == 0 || c->is_makeshift);
 }
 
 bool cs_propose_bandwidth(const struct cs_evidence *e, int place, struct cs_candidate *c)

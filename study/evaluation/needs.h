@@ -30,6 +30,7 @@ struct cs_link_need {
 struct cs_failover_needs {
     const struct cs_standby_need *standbys; /* the largest intake first */
     size_t n_standbys;
+    const bool *takes_over;           /* by component: whether a single failure uses the standby */
     const struct cs_link_need *links; /* only those that the video of a failover crosses */
     size_t n_links;
     bool is_continuous; /* all cameras record all the time */

@@ -6,6 +6,7 @@
 #include "study/advice/finders.h"
 #include "study/advice/trials.h"
 #include "study/evaluation/remembered.h"
+#include "study/search/recipes.h"
 #include "study/search/search.h"
 
 struct cs_changes cs_changes_of_set(const struct cs_search *search, cs_upgrade_set set)
@@ -248,7 +249,9 @@ void cs_screening_begin(struct cs_search *search, cs_upgrade_set left_out)
         prices[i] = upgrade->price;
         if (upgrade->excluded == nullptr && !cs_has_upgrade(left_out, i) &&
             !is_irrelevant(&search->evaluator->target_limits, upgrade)) {
-            problem->upgrades |= cs_only(i);
+            const bool is_makeshift = upgrades->recipes->of[i].is_makeshift;
+            search->makeshifts |= is_makeshift ? cs_only(i) : 0;
+            problem->upgrades |= is_makeshift ? 0 : cs_only(i);
             problem->corrections |= upgrade->is_correction && is_free ? cs_only(i) : 0;
         }
     }

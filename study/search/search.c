@@ -85,6 +85,7 @@ void cs_search_leave_out(struct cs_search *search, cs_upgrade_set upgrades)
 {
     search->problem.upgrades &= ~upgrades;
     search->problem.corrections &= ~upgrades;
+    search->makeshifts &= ~upgrades;
     restart(search);
 }
 
@@ -258,17 +259,34 @@ static void screen_each_less(struct cs_space *space, cs_upgrade_set set)
     cs_space_evaluate(space, sets, count);
 }
 
+static struct cs_chosen choose_at_any_price(struct cs_search *search)
+{
+    const struct cs_chosen none = {.point = open_space(search)};
+    if (none.point == nullptr || cs_progress_of(search->space, none.point->values).missed == 0) {
+        return none;
+    }
+    cs_choice_screen(search->space);
+    return cs_choose(search->space, EVALUATIONS);
+}
+
+static bool is_over_budget(const struct cs_search *search, const struct cs_point *point)
+{
+    return point != nullptr && search->upgrades->has_budget &&
+           cs_space_cents(search->space, point->set) > search->upgrades->budget.cents;
+}
+
 const struct cs_screened *cs_search_hope(struct cs_search *search)
 {
     const struct cs_upgrades *upgrades = search->upgrades;
-    struct cs_chosen choice = {.point = open_space(search)};
     search->unlimited = nullptr;
-    if (choice.point != nullptr && cs_progress_of(search->space, choice.point->values).missed > 0) {
-        cs_choice_screen(search->space);
-        choice = cs_choose(search->space, EVALUATIONS);
+    struct cs_chosen choice = choose_at_any_price(search);
+    if (is_over_budget(search, choice.point) && search->makeshifts != 0) {
+        search->problem.upgrades |= search->makeshifts;
+        search->space->problem.upgrades = search->problem.upgrades;
+        search->makeshifts = 0;
+        choice = choose_at_any_price(search);
     }
-    if (choice.point != nullptr && upgrades->has_budget &&
-        cs_space_cents(search->space, choice.point->set) > upgrades->budget.cents) {
+    if (is_over_budget(search, choice.point)) {
         search->unlimited = cs_with_corrections(search->space, choice.point);
         screen_each_less(search->space, choice.point->set);
         choice = cs_choose_within(search->space, upgrades->budget.cents, EVALUATIONS);

@@ -49,6 +49,7 @@ struct cs_search {
     struct cs_effort effort;            /* of the screening */
     const struct cs_criterion *criteria;
     struct cs_search_problem problem; /* without targets, it minimises each subject's downtime */
+    cs_upgrade_set makeshifts;        /* upgrades that join the problem if the budget is short */
     double *factors;                  /* by subject: true downtime / screened downtime */
     double *skews;                    /* by subject: likely downtime / true downtime, at least 1 */
     double *limits;                   /* of the problem, for screened values */

@@ -141,15 +141,17 @@ static bool undoes(const struct cs_candidate *it, struct cs_changes made)
 }
 
 /* Whether the original list reaches the same result in one step: hot standbys instead of a pool
- * that is then made hot, or edge storage for all cameras at once. */
+ * that is then made hot, edge storage for all cameras at once, or all standbys enlarged at once. */
 static bool is_detour(const struct cs_upgrade_recipes *recipes, cs_upgrade_set made,
                       const struct cs_candidate *then)
 {
-    bool has_pool = false;
+    bool has_pool = false, has_makeshift = false;
     for (size_t i = 0; i < recipes->count; i++) {
         has_pool = has_pool || (cs_has_upgrade(made, i) && recipes->of[i].remedy == CS_R_STANDBY);
+        has_makeshift |= cs_has_upgrade(made, i) && recipes->of[i].is_makeshift;
     }
-    return then->remedy == CS_R_EDGE_STORAGE || (has_pool && then->remedy == CS_R_HOT_STANDBY);
+    return then->remedy == CS_R_EDGE_STORAGE || (has_pool && then->remedy == CS_R_HOT_STANDBY) ||
+           (has_makeshift && then->remedy == CS_R_STANDBY_SIZE);
 }
 
 /* Lists the remedies that only this upgrade makes possible, such as mirroring a datastore that it

@@ -190,6 +190,33 @@ Test(capacity, each_standby_of_a_pool_gets_the_disk_for_its_largest_server)
         0, "[\"18 TB\",\"18 TB\"]\n");
 }
 
+Test(capacity, a_budget_that_is_too_small_for_all_standbys_enlarges_the_first)
+{
+    expect_status(
+        TABLE("A,,120,4,,\\nB,,200,4,,\\nS,,,,,Standby\\nT,,,,,Standby\\n") WITH(
+            "--standby-intake '100 Mbit/s' --target 'Recording=2m after a server failure'") "true",
+        0);
+#define FOR(budget)                                                                                \
+    "@ assess e.json --years 100 --price standby-size=3000 --details --width 900 --budget " budget \
+    " --save " budget ".json >o; "                                                                 \
+    "jq -c '[.XProtect.Components[].MaxIntake // empty]' " budget ".json"
+    expect_is(FOR("6000"), 0, "[\"800 Mbit/s\",\"800 Mbit/s\"]\n");
+    expect_is(FOR("4000"), 0, "[\"800 Mbit/s\",\"100 Mbit/s\"]\n");
+    expect_lacks("cat o", 0, "The other standbys stay too small", "out of reach");
+}
+
+Test(capacity, the_verdict_names_the_servers_that_miss_a_target_for_one_type_of_failure)
+{
+#define VERDICT(faults) "@ run e.json " faults " --runs 3 --quiet --width 900"
+    expect_status(SHARED WITH("--standby-intake '100 Mbit/s' --target 'Recording=2m after a server "
+                              "failure'" LOSS) "true",
+                  0);
+    expect_has(VERDICT("--fault 'PowerLoss B'"), 1,
+               "Recording on B misses its target of 2 min (server failure)");
+    expect_has(VERDICT("--fault 'PowerLoss A' --fault 'PowerLoss B after 5m'"), 1,
+               "Recording on both servers misses its target of 2 min (server failure)");
+}
+
 Test(capacity, a_run_that_ends_before_the_disk_is_full_does_not_pass)
 {
     expect_status(SHARED WITH("--standby-storage '1 TB'") "true", 0);

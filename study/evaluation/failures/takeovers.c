@@ -240,7 +240,9 @@ struct cs_failover_needs cs_failover_needs_of(struct cs_arena *arena,
                                                  (size_t)design->xprotect.n_standbys);
     size_t *kind = CS_NEW_ARRAY(arena, size_t, (size_t)design->n_components);
     struct cs_map *places = cs_map_new(arena, 0);
-    struct cs_failover_needs needs = {.standbys = kinds, .is_continuous = true};
+    bool *takes_over = CS_NEW_ARRAY(arena, bool, (size_t)design->n_components);
+    struct cs_failover_needs needs = {
+        .standbys = kinds, .takes_over = takes_over, .is_continuous = true};
     for (int i = 0; i < design->n_components; i++) {
         const struct cs_recorder *it = &design->components[i].recorder;
         needs.is_continuous &= it->bit_rate == 0 || it->recorded_ppm == 1000000;
@@ -256,6 +258,7 @@ struct cs_failover_needs cs_failover_needs_of(struct cs_arena *arena,
     for (size_t i = 0; i < all.count; i++) {
         const struct cs_single_takeover *it = &all.list[i];
         const struct cs_recorder *recorder = &design->components[it->recorder].recorder;
+        takes_over[it->standby] = true;
         add_takeover(recorder, it, it->failure->title, &kinds[kind[it->standby]]);
         /* Any other standby of the server takes over if that one is busy or down. */
         for (int k = 0; k < recorder->n_standbys; k++) {
