@@ -60,14 +60,9 @@ static struct cs_record *next_record(struct cs_trace *trace)
 
 static struct cs_record *next_eager_record(struct cs_trace *trace)
 {
-    struct cs_eager_records *eager = &trace->eager;
-    if (eager->count == eager->room) {
-        eager->room = eager->room == 0 ? FIRST_ROOM : 2 * eager->room;
-        eager->list = cs_arena_grow(trace->arena, eager->list, eager->count, eager->room,
-                                    sizeof *eager->list);
-    }
-    eager->list[eager->count].after = trace->count;
-    return &eager->list[eager->count++].record;
+    struct cs_eager_record *next = &CS_APPEND(trace->arena, trace->eager.list, trace->eager.count);
+    next->after = trace->count;
+    return &next->record;
 }
 
 void cs_trace_add(void *argument, const struct cs_record *record)

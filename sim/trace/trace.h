@@ -37,7 +37,7 @@ struct cs_eager_record {
  * and only written out again, so that they can't change a verdict or a report. */
 struct cs_eager_records {
     struct cs_eager_record *list;
-    size_t count, room;
+    size_t count;
 };
 
 /* The numbered records one after the other, all texts owned by the arena they were collected in. */
