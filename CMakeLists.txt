@@ -1,6 +1,6 @@
 cmake_minimum_required(VERSION 4.4)
 set(CMAKE_C_FLAGS_RELEASE "-O2" CACHE STRING "Flags of a release; CS_ASSERT stays on in every build")
-project(clustersim VERSION 2.0.0 LANGUAGES C)
+project(clustersim VERSION 2.1.0 LANGUAGES C)
 # A project that adds this one with FetchContent gets the program, and keeps its own settings.
 string(COMPARE EQUAL "${CMAKE_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}" CS_ALONE)
 if(NOT CMAKE_BUILD_TYPE AND CS_ALONE)
@@ -18,11 +18,11 @@ set(CS_MUTANTS "" CACHE PATH "Models that tests/mutation/mutants.pl made, in pla
 
 # --- The architecture: which layer may see which. Checked on every build. -------------------------
 # A layer is a folder with all below it. A single header may be named where a whole layer is too much.
-set(REPORTS reports/language reports/story reports/document reports/run reports/pictures
+set(REPORTS reports/story reports/document reports/run reports/pictures
             reports/formats/pdf reports/formats reports/campaigns reports/review reports/suite reports/weak_points
             reports/acceptance reports/assessment reports/failover reports/incident reports/drill)
 set(LAYERS sim/base sim/zip vocabulary sim/trace sim/kernel models scenarios campaign oracle outcome
-           import ${REPORTS} study study/test_case cli/mpi cli)
+           import language ${REPORTS} study cli/mpi cli)
 set(SEES_sim/base    "")
 set(SEES_sim/zip     sim/base)
 set(SEES_vocabulary  sim/base)
@@ -37,9 +37,10 @@ set(SEES_import      sim/base sim/zip vocabulary sim/trace
                      models/design/props.def)  # what a design can hold
 # What a run did to users, as data.
 set(SEES_outcome     sim/base vocabulary sim/trace oracle/verdict.h)
+# The words of all results.
+set(SEES_language    ${SEES_outcome} outcome)
 # A report: first what is said, then what it looks like. Each of these sees those before it.
-set(SEES_reports/language ${SEES_outcome} outcome)
-set(SEES_reports/story    ${SEES_reports/language} reports/language)
+set(SEES_reports/story    ${SEES_language} language)
 set(SEES_reports/document ${SEES_reports/story} reports/story)
 set(SEES_reports/run      ${SEES_reports/document} reports/document study/advice/result.h)
 set(SEES_reports/pictures ${SEES_reports/run} reports/run)
@@ -73,7 +74,7 @@ set(SEES_reports/assessment ${SEES_reports/formats} reports/formats reports/camp
 set(SEES_reports/failover ${SEES_reports/assessment} reports/assessment)
 # Many variants of one design: takes values and returns values.
 set(SEES_study       sim/base vocabulary sim/trace sim/kernel models scenarios campaign oracle
-                     outcome reports/language ${INCIDENT})
+                     outcome language ${INCIDENT})
 # Its own layers form one library. Each sees those before it, and these headers of later ones.
 set(STUDY study study/faults study/evaluation study/years study/weak_points study/advice
           study/acceptance study/suite study/architectures/build study/search study/architectures
@@ -85,11 +86,9 @@ set(AHEAD_study/weak_points study/advice/result.h study/advice/trials.h)
 set(AHEAD_study/advice      study/search/purchases.h study/suite/tests.h)
 set(AHEAD_study/acceptance  study/search/result.h study/suite/tests.h)
 set(AHEAD_study/architectures/build study/architectures/result.h)
-# The verdict on a test case, in the words of a report.
-set(SEES_study/test_case ${SEES_study} study reports/story reports/document reports/suite)
 set(SEES_cli/mpi     sim/base)
 set(SEES_cli         sim/base vocabulary sim/trace sim/kernel models scenarios campaign oracle ${REPORTS}
-                     outcome import study study/test_case cli/mpi/module.h)
+                     outcome import language study cli/mpi/module.h)
 # --- And which layer may use which package. -------------------------------------------------------
 set(USES_sim/zip     minizip)
 set(USES_scenarios   cjson uv)

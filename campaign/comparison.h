@@ -33,7 +33,7 @@ struct cs_comparison_tally {
         struct cs_comparison_side more, less;
         cs_wide corrected; /* the sum of the differences with control variates */
         struct cs_exact corrected2;
-    } * pairs; /* subject * n_campaigns + campaign; those of the first stay empty */
+    } *pairs; /* subject * n_campaigns + campaign; those of the first stay empty */
 };
 
 /* Campaigns with the same seed and the same length of replications; they must outlive it. */

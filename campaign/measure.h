@@ -22,7 +22,7 @@ struct cs_measures {
     bool are_databases; /* XProtect has no client, so these are all of the databases */
     struct cs_measured_database {
         int service, role;     /* its own place, and that of its role; CS_NONE: it has none */
-    } * databases;             /* by database of the design */
+    } *databases;              /* by database of the design */
     bool has_database_outside; /* one that has a place, and no role */
     int n_roles, n_nodes;      /* 0: the cluster is only there because a design needs one */
     int n_services;            /* all three */
@@ -78,7 +78,7 @@ struct cs_observer {
         uint16_t full_cause;
         cs_time since;
         cs_time full_since; /* of a recording whose standby overwrites its video; else 0 */
-    } * services;
+    } *services;
     struct cs_charges *charges; /* by service; NULL: the world emits no blockers */
     /* The recording server whose cameras stand for live video. CS_NONE, at first: any that is
      * missing counts, which tells the worst camera's outage, but not its downtime a year. */

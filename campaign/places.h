@@ -13,7 +13,7 @@ struct cs_places {
     struct cs_name_slot {
         const char *name; /* NULL: the slot is free */
         int place;
-    } * slots;
+    } *slots;
     uint32_t mask; /* the number of slots, a power of two, less one */
 };
 

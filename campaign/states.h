@@ -44,7 +44,7 @@ struct cs_states {
         int size;
         int failures[CS_STATE_DEPTH]; /* ascending */
         int without[CS_STATE_DEPTH];  /* the states that lack each of them */
-    } * all;                          /* the first is soundness */
+    } *all;                           /* the first is soundness */
     /* By open state * n_lasting + failure: the state that has it as well; CS_NONE: none. */
     int *with;
     struct cs_state_costs *struck; /* by open state * n + the failure that strikes in it */

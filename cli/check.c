@@ -10,6 +10,7 @@
 #include "cli/paths.h"
 #include "cli/report.h"
 #include "cli/warnings.h"
+#include "language/english/review.h"
 
 /* ---- Which checks ---- */
 

@@ -53,7 +53,7 @@ struct cs_args {
     struct {
         const struct cs_option *option;
         const char *value; /* NULL when it takes none */
-    } * given;
+    } *given;
     size_t n_given;
     struct cs_arena *arena; /* lives as long as the command */
 };

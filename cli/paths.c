@@ -4,7 +4,7 @@
 
 #include "cli/cli.h"
 #include "cli/system/os.h"
-#include "reports/language/shell.h"
+#include "language/shell.h"
 #include "scenarios/src/reader/file.h"
 #include "scenarios/src/reader/override.h"
 

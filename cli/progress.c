@@ -1,7 +1,7 @@
 #include "cli/progress.h"
 
 #include "cli/system/os.h"
-#include "reports/language/paper.h"
+#include "language/paper.h"
 
 struct cs_progress cs_progress_new(void)
 {

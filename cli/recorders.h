@@ -6,10 +6,8 @@
 #include "scenarios/src/edit/recorders/recorders.h"
 
 #define CS_SHEET_OPTION                                                                            \
-    {                                                                                              \
-        "sheet", "NAME",                                                                           \
-            "the workbook's sheet with the table (default: the one that says most about servers)"  \
-    }
+    {"sheet", "NAME",                                                                              \
+     "the workbook's sheet with the table (default: the one that says most about servers)"}
 
 struct cs_recorders_job {
     const char *path, *sheet; /* NULL: the sheet that says most about servers */

@@ -38,15 +38,11 @@ struct cs_report_wish {
         {"word-template", "FILE", "take styles, header and footer from this .docx file"},          \
         {"cover", "FILE", "JSON file with these settings (options override it)"},                  \
         {"paper", "SIZE", "paper size: a4 or letter (default: a4)"},                               \
-    {                                                                                              \
-        "language", "CODE", "language of the fixed texts (default: en)"                            \
-    }
+        {"language", "CODE", "language of the fixed texts (default: en)"}
 #define CS_COVER_OPTIONS                                                                           \
     CS_SENDER_OPTIONS,                                                                             \
         {"full", nullptr, "add the appendix; to an assessment, also the test plan"},               \
-    {                                                                                              \
-        "keep", "FOLDER", "save the gnuplot scripts of the pictures"                               \
-    }
+        {"keep", "FOLDER", "save the gnuplot scripts of the pictures"}
 
 /* Reads the wish from the options, those for files being called `option`. False after messages;
  * then *status is the exit status. */

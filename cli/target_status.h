@@ -6,16 +6,11 @@
 #include "cli/cli.h"
 
 #define CS_REQUIRE_TARGETS_OPTION                                                                  \
-    {                                                                                              \
-        "require-targets", nullptr, "exit with 4 if a target is not tested, 2 if there is none"    \
-    }
+    {"require-targets", nullptr, "exit with 4 if a target is not tested, 2 if there is none"}
 
 /* For commands that exist to show designs that miss. */
 #define CS_COUNT_TARGETS_OPTION                                                                    \
-    {                                                                                              \
-        "require-targets", nullptr,                                                                \
-            "exit with 1 if a target is missed, 4 if undecided or not tested"                      \
-    }
+    {"require-targets", nullptr, "exit with 1 if a target is missed, 4 if undecided or not tested"}
 
 /* False after a message when the option is given, but a run can judge no target. */
 [[nodiscard]] bool cs_require_run_targets(const struct cs_args *args,

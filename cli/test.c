@@ -19,8 +19,8 @@
 #include "cli/test/review.h"
 #include "cli/test/watch.h"
 #include "cli/warnings.h"
+#include "language/screen.h"
 #include "models/run.h"
-#include "reports/language/screen.h"
 #include "reports/suite/findings.h"
 #include "reports/suite/fold.h"
 

@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "cli/library.h"
+#include "cli/test/judge.h"
 #include "models/actions/hazards.h"
 #include "study/architectures/build/build.h"
-#include "study/test_case/judge.h"
 
 enum { ON_SCREEN = 2 }; /* warnings on a first screen */
 

@@ -138,6 +138,20 @@ endfunction()
 cs_embed(cs_scenarios schema_parts scenarios/src/reader/schema.json.in)
 cs_embed(cs_import collector_script import/collector/collect.ps1)
 cs_embed(cs_study drill_template study/drill/drill.ps1)
+# The names of the texts.
+file(GLOB tables CONFIGURE_DEPENDS "${ROOT_GLOB}/language/english/*.def")
+set(generated ${CMAKE_CURRENT_BINARY_DIR}/generated)
+list(TRANSFORM tables REPLACE "^.*/([^/]*)\\.def$" "\\1.h" OUTPUT_VARIABLE headers)
+list(APPEND headers all.h all.def numbers.h)
+list(TRANSFORM headers PREPEND ${generated}/language/english/)
+add_custom_command(OUTPUT ${generated}/text_names BYPRODUCTS ${headers}
+  COMMAND ${CMAKE_COMMAND} "-DTABLES=${tables}" "-DOUT=${generated}/language/english"
+          -P ${PROJECT_SOURCE_DIR}/cmake/text_names.cmake
+  COMMAND ${CMAKE_COMMAND} -E touch ${generated}/text_names
+  DEPENDS ${tables} ${PROJECT_SOURCE_DIR}/cmake/text_names.cmake VERBATIM)
+add_custom_target(cs_text_names DEPENDS ${generated}/text_names)
+add_dependencies(cs_language cs_text_names)
+target_include_directories(cs_language PUBLIC ${generated})
 # The style sheets and scripts of HTML reports, as arrays in C.
 file(GLOB html_parts CONFIGURE_DEPENDS
      "${ROOT_GLOB}/reports/formats/html/*.css" "${ROOT_GLOB}/reports/formats/html/*.js")
@@ -148,7 +162,7 @@ add_custom_command(OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/html_parts.c
   DEPENDS ${html_parts} ${html_embed} VERBATIM)
 target_sources(cs_reports_formats PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/html_parts.c)
 target_link_libraries(cs_sim_base PUBLIC m)  # for sqrt alone: of others the last bits differ
-target_link_libraries(cs_reports_language PUBLIC m)
+target_link_libraries(cs_language PUBLIC m)
 target_link_libraries(cs_cli PUBLIC m)
 target_compile_definitions(cs_cli PRIVATE CS_VERSION="${PROJECT_VERSION}")
 file(RELATIVE_PATH modules ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_LIBDIR}/clustersim)

@@ -124,10 +124,14 @@ enum { CS_CALENDAR_ON_DATE, CS_CALENDAR_ON_RECYCLE, CS_CALENDAR_TRIGGERS };
 
 /* A machine whose objects have timers and no table of states. */
 #define CS_TIMERS_ONLY(NAME, TITLE, STATES, TRIGGERS, FIRST)                                       \
-    {                                                                                              \
-        .name = (NAME), .title = (TITLE), .states = (STATES), .triggers = (TRIGGERS),              \
-        .n_states = 1, .n_triggers = CS_LEN(TRIGGERS), .silent = true, .first = (FIRST)            \
-    }
+    {.name = (NAME),                                                                               \
+     .title = (TITLE),                                                                             \
+     .states = (STATES),                                                                           \
+     .triggers = (TRIGGERS),                                                                       \
+     .n_states = 1,                                                                                \
+     .n_triggers = CS_LEN(TRIGGERS),                                                               \
+     .silent = true,                                                                               \
+     .first = (FIRST)}
 
 #define CAST(id, machine, ...) extern struct cs_machine cs_machine_##machine;
 #include "models/casts.def"

@@ -1,10 +1,11 @@
 /* study/control_room.c: see control_room.h. */
 #include "study/control_room.h"
 
+#include "language/english/infrastructure.h"
+#include "language/language.h"
+#include "language/outcome/story.h"
 #include "models/design/workstations.h"
 #include "oracle/oracle.h"
-#include "reports/language/language.h"
-#include "reports/language/outcome/story.h"
 
 static const char *name_of(const struct cs_design *design, int domain)
 {

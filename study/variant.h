@@ -4,8 +4,8 @@
 #ifndef CS_STUDY_VARIANT_H
 #define CS_STUDY_VARIANT_H
 
+#include "language/outcome/story.h"
 #include "models/run.h"
-#include "reports/language/outcome/story.h"
 
 /* When the first failure of a what-if run happens: the cluster has run for a while. */
 #define CS_FIRST_FAULT (10 * CS_MINUTE)

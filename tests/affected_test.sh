@@ -10,11 +10,11 @@ selects() { # "NAME…" PATH…
     [ "$found" = "$1" ] || { echo "${*:2}: selects \"$found\", expected \"$1\""; bad=1; }
 }
 
-selects "cli formats reports" reports/language/english.def
+selects "cli formats reports" language/english/lead.def
 selects "browsers cli formats reports" reports/assessment/json.c
 selects "conclusions determinism mutations slow" models/run.c oracle/oracle.c
 selects "" .editorconfig
-selects all reports/language/english.def "a new/file.c"
+selects all language/english/lead.def "a new/file.c"
 
 # A copy, because CTest replaces the log of the folder that it lists.
 copy=$(mktemp -d) || exit 3

@@ -23,7 +23,7 @@ fake() {
 sources_in() {
     local tree=$place/$1
     mkdir -p "$tree"
-    cp -r CMakeLists.txt cmake clustersim sim vocabulary models scenarios campaign oracle outcome import reports study cli tools "$tree/"
+    cp -r CMakeLists.txt cmake clustersim sim vocabulary models scenarios campaign oracle outcome import language reports study cli tools "$tree/"
     cmake -S "$tree" -B "$tree/build" -G Ninja -DCS_TESTS=OFF >"$place/log" 2>&1 &&
         cmake --build "$tree/build" --target cs_cli_layer cs_reports_formats_layer >"$place/log" 2>&1 &&
         ninja -C "$tree/build" -t targets all | grep '\.c\.o:' | cut -d: -f1 | sort

@@ -5,14 +5,17 @@ set(PROGRAM ${BUILD}/clustersim)
 set(OTHER ${BUILD}/check)  # further builds, and what checks keep
 
 # check(NAME LABELS [NEEDS builds…] [COST seconds] RUN command…). The longest start first.
-# LABELS are joined by "+". "ci" selects a check for ./run-tests --ci; "ci-only" is for a cheaper form
-# of other checks, which --all leaves out.
+# LABELS are joined by "+". "ci" selects a check for ./run-tests --ci, and "slow" does so too. "ci-only"
+# is for a cheaper form of other checks, which --all leaves out.
 # A command reports with exit status 77 that it was skipped. One that uses all cores doesn't reserve
 # them: they would be idle whenever it waits.
 function(check name label)
   cmake_parse_arguments(PARSE_ARGV 2 check "" COST "NEEDS;RUN")
   add_test(${name} ${check_RUN})
   string(REPLACE "+" ";" labels ${label})
+  if("slow" IN_LIST labels)
+    list(APPEND labels ci)
+  endif()
   set_tests_properties(${name} PROPERTIES LABELS "${labels}" WORKING_DIRECTORY "${SOURCE}" TIMEOUT 1800
     SKIP_RETURN_CODE 77 FIXTURES_REQUIRED "${check_NEEDS}")
   if(check_COST)
@@ -99,11 +102,13 @@ check(defects     slow COST 15 RUN ${TESTS}/models/defects.sh "${PROGRAM}")
 check(random      quick COST 6 RUN ${TESTS}/oracle/random.sh "${PROGRAM}" 500)
 check(launcher    quick RUN ${TESTS}/launcher.sh "${PROGRAM}")
 check(affected    quick RUN ${TESTS}/affected_test.sh "${BUILD}")
+check(text-names  quick RUN ${TESTS}/text_names.sh "${BUILD}")
 check(conventions quick COST 10 RUN ${TESTS}/conventions.sh)
-set(RELEASES 1.0.0-5742bb2 1.0.0-3c341a8 1.1.0 1.2.0 1.3.0 1.4.0)
+set(RELEASES 1.0.0-5742bb2 1.0.0-3c341a8 1.1.0 1.2.0 1.3.0 1.4.0 2.0.0)
 foreach(release IN LISTS RELEASES)
   check(formats/${release} formats+quick RUN ${TESTS}/formats/open "${PROGRAM}" tests/formats/releases/${release})
 endforeach()
+check(formats/old-paths formats+quick RUN ${TESTS}/formats/old-paths "${PROGRAM}")
 
 # --- The other checks of ./run-tests --all ------------------------------------------------------------
 check(random/more slow COST 20 RUN ${TESTS}/oracle/random.sh "${PROGRAM}" 1500 501)
@@ -137,20 +142,21 @@ check(sanitized/random sanitizers NEEDS asan COST 20
       RUN ${TESTS}/oracle/random.sh "${OTHER}/asan/clustersim" 200 5001)
 check(races sanitizers NEEDS tsan COST 60 RUN ${TESTS}/races.sh "${OTHER}/tsan/clustersim")
 
-# Another project builds this one with FetchContent, so that this is tested, too.
-build(gcc-O0 determinism "${SOURCE}/tests/fetch-content" "-DFETCHCONTENT_SOURCE_DIR_CLUSTERSIM=${SOURCE}"
-      -DCMAKE_C_COMPILER=gcc -DCMAKE_C_FLAGS_RELEASE=-O0)
-build(clang-O3 determinism "${SOURCE}" -DCMAKE_C_COMPILER=clang-22 -DCS_TESTS=OFF -DCMAKE_C_FLAGS_RELEASE=-O3)
-check(determinism determinism NEEDS gcc-O0 clang-O3 COST 60 RUN ${TESTS}/determinism.sh "${PROGRAM}"
+# Another project builds this one with FetchContent, so that this is tested, too. With -Werror, it also
+# shows that the preset "dev" builds.
+build(gcc-O0 determinism+ci "${SOURCE}/tests/fetch-content" "-DFETCHCONTENT_SOURCE_DIR_CLUSTERSIM=${SOURCE}"
+      -DCMAKE_C_COMPILER=gcc "-DCMAKE_C_FLAGS_RELEASE=-O0 -Werror")
+build(clang-O3 determinism+ci "${SOURCE}" -DCMAKE_C_COMPILER=clang-22 -DCS_TESTS=OFF -DCMAKE_C_FLAGS_RELEASE=-O3)
+check(determinism determinism+ci NEEDS gcc-O0 clang-O3 COST 60 RUN ${TESTS}/determinism.sh "${PROGRAM}"
       "${OTHER}/gcc-O0/_deps/clustersim-build/clustersim" "${OTHER}/clang-O3/clustersim")
 
 check(installation  installation NEEDS gcc-O0 COST 30 RUN ${TESTS}/install.sh "${BUILD}" "${OTHER}/gcc-O0")
 check(other-systems installation COST 10 RUN ${TESTS}/building.sh)
 
 fixture(playwright browsers+ci ${SOURCE}/tools/install-modules tests/browser)
-fixture(page       browsers ${SOURCE}/tools/build-page "${OTHER}/page" NEEDS page-modules)
+fixture(page       browsers+ci ${SOURCE}/tools/build-page "${OTHER}/page" NEEDS page-modules)
 check(browser/reports browsers+ci NEEDS playwright COST 60 RUN ${TESTS}/browser/run "${BUILD}" "${OTHER}/browser")
-check(browser/page    browsers NEEDS playwright page COST 400 RUN ${TESTS}/page/run "${PROGRAM}" "${OTHER}/page")
+check(browser/page    browsers+ci NEEDS playwright page COST 400 RUN ${TESTS}/page/run "${PROGRAM}" "${OTHER}/page")
 
 # A few designs, chosen so that every check applies to one.
 check(conclusions conclusions+ci COST 90
@@ -159,15 +165,15 @@ check(conclusions/replicas conclusions+ci COST 20
       RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 14 --designs 1)
 check(conclusions/pair conclusions+ci COST 20
       RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 17 --designs 1)
-check(conclusions/least-edition conclusions COST 40
+check(conclusions/least-edition conclusions+ci COST 40
       RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 16221 --only architectures)
-check(conclusions/lucky-draft conclusions COST 40
+check(conclusions/lucky-draft conclusions+ci COST 40
       RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 8063 --only any-start)
-check(conclusions/lucky-plan conclusions COST 40
+check(conclusions/lucky-plan conclusions+ci COST 40
       RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 11008 --only any-start)
-check(conclusions/undecided-plan conclusions COST 40
+check(conclusions/undecided-plan conclusions+ci COST 40
       RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 13066 --only architectures)
-check(conclusions/swapped-pair conclusions COST 20
+check(conclusions/swapped-pair conclusions+ci COST 20
       RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 8044 --only architectures)
 check(conclusions/inputs conclusions+ci COST 10
       RUN node tests/conclusions/inputs/main.mjs --program "${PROGRAM}" --every 37)

@@ -1,5 +1,5 @@
 #!/bin/bash
-# The house rules that need no compiler. Exit status 77: all hold, but the format can't be checked.
+# The house rules that need no compiler.
 set -u
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.." || exit 3
 source tests/sources.sh
@@ -62,11 +62,12 @@ while IFS= read -r file; do
     [ -e "$file" ] || { echo "tests/unformatted.txt names $file, which is not there"; bad=1; }
 done <tests/unformatted.txt
 
-if [[ $(clang-format --version 2>&1) != *" version 14."* ]]; then # that of Debian 12; others differ
-    echo "SKIPPED: the format is not checked: that needs version 14 of clang-format"
-    [ "$bad" -ne 0 ] || exit 77
-elif formatted_sources | xargs clang-format --dry-run --Werror 2>&1 | grep -m 5 'error:'; then
-    echo "run clang-format -i on what you have changed"
+if ! command -v clang-format-22 >/dev/null; then
+    echo "clang-format-22 is missing; tools/install-packages test installs it"
+    bad=1
+elif ! found=$(formatted_sources | xargs -P "$(nproc)" -n 500 clang-format-22 --dry-run --Werror 2>&1); then
+    head -15 <<<"$found"
+    echo "run clang-format-22 -i on what you have changed"
     bad=1
 fi
 exit $bad

@@ -7,7 +7,7 @@ root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.." && pwd) || exit 3
 copy=$(mktemp -d)
 trap 'rm -rf "$copy"' EXIT
 cd -- "$copy" || exit 3
-mkdir cmake sim vocabulary models campaign oracle outcome import reports study cli
+mkdir cmake sim vocabulary models campaign oracle outcome import language reports study cli
 cp -r "$root/clustersim" "$root/tools" "$root/scenarios" .
 : >cli/main.c
 cat >CMakeLists.txt <<END

@@ -5,7 +5,7 @@ cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.." || exit 3
 copy=$(mktemp -d)
 trap 'rm -rf "$copy"' EXIT
 mkdir -p "$copy/tree"
-cp -r CMakeLists.txt cmake sim vocabulary models scenarios campaign oracle outcome import reports study cli tools "$copy/tree/"
+cp -r CMakeLists.txt cmake sim vocabulary models scenarios campaign oracle outcome import language reports study cli tools "$copy/tree/"
 bad=0
 
 build() { # TARGET
@@ -39,14 +39,14 @@ accepts() {
 }
 
 # Each new file makes CMake run again, so most exist from the start. No object needs real contents.
-touch "$copy/tree"/{sim/base,oracle,outcome,models,study/architectures,reports/{story,pictures,weak_points}}/bad.h \
+touch "$copy/tree"/{sim/base,oracle,outcome,language,models,study/architectures,reports/{story,pictures,weak_points}}/bad.h \
     "$copy/tree"/{reports/{story,formats,campaigns},scenarios}/good.h
 # shellcheck disable=SC2016
 echo 'while [ "$1" != -o ]; do shift; done; : >"$2"' >"$copy/compile"
 cmake -S "$copy/tree" -B "$copy/build" -G Ninja -DCS_TESTS=OFF "-DCMAKE_C_COMPILER_LAUNCHER=sh;$copy/compile" \
     >"$copy/log" 2>&1 ||
     { cat "$copy/log"; exit 1; }
-for layer in sim_base vocabulary sim_trace sim_kernel models scenarios campaign oracle outcome import reports_{language,story,document,pictures,formats} \
+for layer in sim_base vocabulary sim_trace sim_kernel models scenarios campaign oracle outcome import language reports_{story,document,pictures,formats} \
     reports_{campaigns,review,suite,weak_points,incident} study cli; do
     words=$(build "cs_${layer}_layer") || { echo "as it is, $layer is refused: $words"; bad=1; }
 done
@@ -71,8 +71,12 @@ refuses models/deeper/bad.h cs_models '#include "oracle/oracle.h"' \
     "models/deeper/bad.h: layer 'models' may not include \"oracle/oracle.h\""
 refuses models/bad.h cs_models '#include <cjson/cJSON.h>' "layer 'models' may not use the package cjson"
 refuses oracle/bad.h cs_oracle '#include <uv.h>' "layer 'oracle' may not use the package uv"
-refuses outcome/bad.h cs_outcome '#include "reports/language/language.h"' \
-    "layer 'outcome' may not include \"reports/language/language.h\""
+refuses outcome/bad.h cs_outcome '#include "language/language.h"' \
+    "layer 'outcome' may not include \"language/language.h\""
+refuses language/bad.h cs_language '#include "study/advice/result.h"' \
+    "layer 'language' may not include \"study/advice/result.h\""
+refuses study/architectures/bad.h cs_study '#include "reports/story/explain.h"' \
+    "layer 'study/architectures' may not include \"reports/story/explain.h\""
 refuses reports/story/bad.h cs_reports_story '#include "oracle/observed/cluster.h"' \
     "layer 'reports/story' may not include \"oracle/observed/cluster.h\""
 refuses reports/pictures/bad.h cs_reports_pictures '#include "reports/formats/format.h"' \

@@ -10,7 +10,7 @@ guide=scenarios/availability/guide.json
 bad=0
 
 # A file that starts the pool needs a command below.
-users=$(grep -rl 'cs_pool_run(' --include='*.c' sim vocabulary models scenarios campaign oracle outcome import reports study cli |
+users=$(grep -rl 'cs_pool_run(' --include='*.c' sim vocabulary models scenarios campaign oracle outcome import language reports study cli |
     grep -v /system/ | LC_ALL=C sort | xargs)
 known="cli/test.c cli/test/random/random.c cli/workers.c"
 [ "$users" = "$known" ] || { echo "the users of the pool have changed: $users"; bad=1; }

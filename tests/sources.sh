@@ -7,7 +7,7 @@ sources() { # PATTERN…
     for pattern in "$@"; do
         names+=(-o -name "$pattern")
     done
-    find sim vocabulary models scenarios campaign oracle outcome import reports study cli bench tests \
+    find sim vocabulary models scenarios campaign oracle outcome import language reports study cli bench tests \
         -name node_modules -prune -o -type f \( "${names[@]:1}" \) -print | sort
 }
 

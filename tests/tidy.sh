@@ -6,6 +6,10 @@ cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.." || exit 3
 source tests/sources.sh
 bad=0
 
+if [ ! -e build/generated/text_names ]; then
+    { cmake -S . -B build && cmake --build build --target cs_text_names; } >/dev/null || exit 3
+fi
+
 read -ra packages < <(pkg-config --cflags-only-I pangocairo librsvg-2.0 | sed "s/-I/-isystem /g")
 # Each header compiles alone, and twice; but not the templates, which include a file named by a macro.
 mapfile -t headers < <(sources '*.h' | xargs grep -LE '^#include [A-Z_]+$')
@@ -14,7 +18,7 @@ trap 'rm -rf "$units"' EXIT
 for header in "${headers[@]}"; do
     printf '#include "%s"\n#include "%s"\n' "$header" "$header" >"$units/${header//\//-}.c"
 done
-if ! found=$(gcc -std=c23 -D_POSIX_C_SOURCE=200809L -Wall -Wextra -Werror -fsyntax-only -I. \
+if ! found=$(gcc -std=c23 -D_POSIX_C_SOURCE=200809L -Wall -Wextra -Werror -fsyntax-only -I. -Ibuild/generated \
     "${packages[@]}" "$units"/*.c 2>&1); then
     echo "a header does not compile alone:"
     head -40 <<<"${found//"$units/"/}"
@@ -43,7 +47,6 @@ lint() {
 
 # Formatted files have no findings of clang-tidy, as far as the build compiles them.
 mapfile -t formatted < <(formatted_sources)
-[ -e build/compile_commands.json ] || cmake -S . -B build >/dev/null || exit 3
 mkdir -p build/tidy || exit 3
 linter=$({ clang-tidy-22 --version; declare -f lint; sources .clang-tidy | xargs cat .clang-tidy; } | b2sum)
 export linter
@@ -59,7 +62,7 @@ echo "clang-tidy: $(grep -cx unchanged <<<"$found") files are unchanged since th
 
 # Scripts are without warnings.
 mapfile -t scripts < <(grep -dskip -lE '^#!/bin/bash' clustersim run-tests .ci/run tools/* tests/*.sh \
-    tests/{arena,browser,page,collector,drill}/run tests/collector/powershell.sh tests/formats/{write,open,lint} tests/conclusions/lint \
+    tests/{arena,browser,page,collector,drill}/run tests/collector/powershell.sh tests/formats/{write,open,old-paths,lint} tests/conclusions/lint \
     tests/oracle/random.sh)
 shellcheck -x -S style "${scripts[@]}" || bad=1
 

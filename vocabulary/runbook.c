@@ -20,7 +20,9 @@ cs_task_set cs_tasks_for(enum cs_blocker_id reason)
     cs_task_set set = 0;
     for (int task = 0; task < CS_TASKS; task++) {
         for (int i = 0; i < MOST; i++) {
-            set |= reasons[task][i] == reason + 1 ? (cs_task_set)(1U << task) : 0;
+            if (reasons[task][i] == reason + 1) {
+                set |= (cs_task_set)(1U << task);
+            }
         }
     }
     return set;

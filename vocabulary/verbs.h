@@ -62,10 +62,10 @@ enum cs_verb_class { CS_VERB_FAULT, CS_VERB_REPAIR, CS_VERB_OPERATOR };
 enum cs_trait {
     CS_TRAIT_ENDS_FAILURE = 1, /* every repair has it, and some work of operators */
     CS_TRAIT_COMMAND = 2,      /* an administrator can type its name as it is */
-    CS_TRAIT_STANDS = 4,   /* a fault that stays until its repair, and is no state of its part */
-    CS_TRAIT_PER_PAIR = 8, /* … whose repair must name the same second part */
-    CS_TRAIT_ALONE = 16,   /* … that only its repair ends; and that repair, which ends no other */
-    CS_TRAIT_PARTLY = 32,  /* a fault that leaves some of its part working */
+    CS_TRAIT_STANDS = 4,     /* a fault that stays until its repair, and is no state of its part */
+    CS_TRAIT_PER_PAIR = 8,   /* … whose repair must name the same second part */
+    CS_TRAIT_ALONE = 16,     /* … that only its repair ends; and that repair, which ends no other */
+    CS_TRAIT_PARTLY = 32,    /* a fault that leaves some of its part working */
     CS_TRAIT_DESTROYS = 64,  /* it may destroy data */
     CS_TRAIT_REPLICAS = 128, /* it needs an availability group */
     CS_TRAIT_PAIR = 256      /* it needs Management Server Failover */

@@ -1,4 +1,4 @@
-# For a tag such as v1.4.0, attaches the files of tools/release to the release of that name.
+# For a tag such as v1.4.0, runs every test, and attaches the files of tools/release to the release of that name.
 name: Release
 
 on:
@@ -9,6 +9,21 @@ permissions:
   contents: read
 
 jobs:
+  test:
+    runs-on: ubuntu-latest
+    container: debian:12
+    timeout-minutes: 180
+    steps:
+      - run: apt-get update && apt-get install --yes git ca-certificates
+      - uses: mamba-org/setup-micromamba@v3 # for the compiler, CMake, Node.js and PowerShell
+        with:
+          init-shell: none
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+      - run: git config --global --add safe.directory "$PWD"
+      - run: ./run-tests --all
+
   build:
     runs-on: ubuntu-latest
     container: debian:12
@@ -29,7 +44,7 @@ jobs:
           path: release
 
   publish:
-    needs: build
+    needs: [test, build]
     runs-on: ubuntu-latest
     permissions:
       contents: write

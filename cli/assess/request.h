@@ -28,9 +28,7 @@ struct cs_assess_order {
     {"price", "ID=AMOUNT", "a price, such as \"mirror=EUR 18,000\"; may be repeated"},             \
         {"budget", "AMOUNT", "the best changes for this money, such as \"EUR 15,000\""},           \
         {"forbid", "ID", "never recommend this change; may be repeated"},                          \
-    {                                                                                              \
-        "try", "CHANGE", "also try \"TITLE: PATH=VALUE; PATH=VALUE\"; may be repeated"             \
-    }
+        {"try", "CHANGE", "also try \"TITLE: PATH=VALUE; PATH=VALUE\"; may be repeated"}
 
 /* Sets the source and the upgrades, from those options. Returns an exit
  * status, after messages. */

@@ -23,9 +23,7 @@ enum { CS_YEARS_MOST = 1000000000, CS_REPLICATIONS_LEAST = 100 };
         {"replication", "DURATION",                                                                \
          "length of a replication (default: 10y; 1y if --years < 1000); in run, this is a "        \
          "number"},                                                                                \
-    {                                                                                              \
-        "warm-up", "DURATION", "warm-up time, not counted (default: 30d or more)"                  \
-    }
+        {"warm-up", "DURATION", "warm-up time, not counted (default: 30d or more)"}
 
 /* Reads them. False after messages. */
 [[nodiscard]] bool cs_plan_of_years_read(const struct cs_args *args, struct cs_plan_of_years *plan);

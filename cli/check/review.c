@@ -1,8 +1,8 @@
 /* Turns the findings of a design review into what reports show. */
 #include "cli/check/review.h"
 
+#include "language/folders.h"
 #include "models/run.h"
-#include "reports/language/folders.h"
 #include "study/advice/advice.h"
 
 /* The higher, the earlier. Errors must be corrected whatever their impact, and a harmful setting

@@ -3,7 +3,8 @@
 
 #include "cli/check/check.h"
 #include "cli/paths.h"
-#include "reports/language/screen.h"
+#include "language/english/review.h"
+#include "language/screen.h"
 #include "reports/review/review_report.h"
 
 struct screen {

@@ -4,6 +4,8 @@
 #include "cli/outputs.h"
 #include "cli/report.h"
 #include "cli/system/os.h"
+#include "language/english/common.h"
+#include "language/english/report.h"
 #include "reports/document/own_words.h"
 #include "reports/formats/word/word.h"
 #include "scenarios/src/reader/cover.h"

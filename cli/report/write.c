@@ -6,7 +6,7 @@
 #include "cli/paths.h"
 #include "cli/report.h"
 #include "cli/system/os.h"
-#include "reports/language/folders.h"
+#include "language/folders.h"
 #include "reports/run/spread.h"
 
 /* What reports are made from: a result for data, and the same for documents and pictures, which

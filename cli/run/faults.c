@@ -4,7 +4,8 @@
 #include <string.h>
 
 #include "cli/warnings.h"
-#include "reports/language/names.h"
+#include "language/english/lead.h"
+#include "language/names.h"
 #include "study/faults/what_if.h"
 
 /* What a time follows: one since the start, or since the failure before it. */

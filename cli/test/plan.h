@@ -2,7 +2,7 @@
 #ifndef CS_PLAN_H
 #define CS_PLAN_H
 
-#include "study/test_case/judge.h"
+#include "cli/test/judge.h"
 
 /* Files that are ignored in folders. */
 enum cs_met_kind { CS_MET_DESIGN, CS_MET_OTHER, CS_MET_LINK, CS_MET_STORY, CS_MET_KINDS };

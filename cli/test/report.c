@@ -5,7 +5,7 @@
 #include "cli/outputs.h"
 #include "cli/run/repetitions.h"
 #include "cli/workers.h"
-#include "reports/language/folders.h"
+#include "language/folders.h"
 #include "scenarios/src/edit/placeholders.h"
 #include "study/control_room.h"
 #include "study/suite/earlier.h"

@@ -9,7 +9,7 @@
 #include "cli/system/os.h"
 #include "cli/test/report.h"
 #include "cli/workers.h"
-#include "reports/language/folders.h"
+#include "language/folders.h"
 
 bool cs_report_is_ordered(const struct cs_args *args)
 {

@@ -8,7 +8,7 @@
 #include "cli/target_status.h"
 #include "cli/warnings.h"
 #include "cli/workers.h"
-#include "reports/language/folders.h"
+#include "language/folders.h"
 #include "reports/weak_points/summary.h"
 #include "study/advice/advice.h"
 #include "study/weak_points/remedied.h"

@@ -12,19 +12,10 @@ struct wording {
     int error;
 };
 
-#define STOP(begins, reason)                                                                       \
-    {                                                                                              \
-        begins, nullptr, reason, CS_MESSAGE_SQL_STOPPING, 0                                        \
-    }
-#define FAULT(number, begins, has)                                                                 \
-    {                                                                                              \
-        begins, has, nullptr, CS_MESSAGE_SQL_ERROR, number                                         \
-    }
+#define STOP(begins, reason)       {begins, nullptr, reason, CS_MESSAGE_SQL_STOPPING, 0}
+#define FAULT(number, begins, has) {begins, has, nullptr, CS_MESSAGE_SQL_ERROR, number}
 
-#define DUMP(begins)                                                                               \
-    {                                                                                              \
-        begins, nullptr, "dump", CS_MESSAGE_SQL_ERROR, 0                                           \
-    }
+#define DUMP(begins)               {begins, nullptr, "dump", CS_MESSAGE_SQL_ERROR, 0}
 
 static const struct wording WORDINGS[] = {
     {"Microsoft SQL Server ", " - ", nullptr, CS_MESSAGE_SQL_STARTING, 0},

@@ -42,10 +42,7 @@ static const char viewer[] =
 
 /* ---- Binary files ---- */
 
-#define MAGIC(at, bytes, format)                                                                   \
-    {                                                                                              \
-        at, bytes, sizeof(bytes) - 1, format                                                       \
-    }
+#define MAGIC(at, bytes, format) {at, bytes, sizeof(bytes) - 1, format}
 
 static const struct {
     size_t at;

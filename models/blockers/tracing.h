@@ -17,7 +17,7 @@ struct cs_tracer {
     struct cs_traced {
         const char *subject;
         struct cs_blocked service;
-    } * list;
+    } *list;
     int count;
     bool only_overlaps; /* of random failures */
 };

@@ -7,7 +7,7 @@
 
 void cs_pair_set_timer(struct cs_world *w, int n, enum cs_pair_timer timer, cs_time delay)
 {
-    w->pair->nodes[n].expired &= (uint8_t) ~(1U << timer);
+    w->pair->nodes[n].expired &= (uint8_t)~(1U << timer);
     cs_unpost(&w->kernel, CS_CAST_PAIR, (uint32_t)n, (uint8_t)timer);
     if (delay != CS_NEVER) {
         cs_post(&w->kernel, CS_CAST_PAIR, (uint32_t)n, (uint8_t)timer, delay);

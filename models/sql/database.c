@@ -272,6 +272,11 @@ static void stall(struct cs_world *w, uint32_t d)
     if (run->state == CS_DB_ONLINE) { /* writes no more: what there is is what there will be */
         break_log_off(w, d);
     }
+    if (is_told(w, d, CS_DB_ON_STARTED)) { /* it has not opened its databases yet */
+        run->stalled = CS_DB_ON_STARTED;
+        cs_unpost(&w->kernel, CS_CAST_DATABASE, d, CS_DB_ON_STARTED);
+        return;
+    }
     for (size_t i = 0; i < CS_LEN(phase_ends); i++) {
         cs_time due = cs_due(&w->kernel, CS_CAST_DATABASE, d, phase_ends[i]);
         if (due != CS_NEVER) {
@@ -286,7 +291,9 @@ static void stall(struct cs_world *w, uint32_t d)
 static void go_on(struct cs_world *w, uint32_t d)
 {
     struct cs_database_run *run = &w->databases[d];
-    if (run->state == CS_DB_RECOVERING && run->stalled != CS_DB_TRIGGERS) {
+    if (run->stalled == CS_DB_ON_STARTED) {
+        tell_database(w, d, CS_DB_ON_STARTED, 0);
+    } else if (run->state == CS_DB_RECOVERING && run->stalled != CS_DB_TRIGGERS) {
         tell_phase(w, d, run->stalled, run->left);
         tell_database(w, d, run->stalled, run->left);
     }
@@ -330,7 +337,8 @@ static void look_at_instance(struct cs_world *w, int instance)
     struct cs_instance_run *run = &w->instance_runs[instance];
     int process = w->instances[instance].deployment->process_on(w, instance);
     int machine = cs_instance_machine(w, instance);
-    if (process != run->on) {
+    const bool is_new = process != run->on;
+    if (is_new) {
         if (run->on != CS_NONE) {
             run->was_on = run->on;
             instance_ended(w, instance);
@@ -349,7 +357,7 @@ static void look_at_instance(struct cs_world *w, int instance)
                 go_on(w, d);
             }
             look_at_files(w, d, machine);
-        } else if (was_well && process != CS_NONE) {
+        } else if ((was_well || is_new) && process != CS_NONE) {
             stall(w, d);
         }
     }

@@ -72,8 +72,8 @@ struct cs_ow_infrastructure {
     uint64_t storage_networks;       /* that lead to the storage */
     bool restarts, shared_datastore; /* of the hypervisor */
     bool protects;                   /* … its ComponentProtection */
-    cs_time pause_limit; /* … how long Hyper-V pauses a machine; -1: another product */
-    bool goes_on;        /* the mirror's WitnessLoss is Continue */
+    cs_time pause_limit;             /* … how long Hyper-V pauses a machine; -1: another product */
+    bool goes_on;                    /* the mirror's WitnessLoss is Continue */
     bool monitored, alerts;
     struct cs_ow_range restart_time, move_back_time, switch_time, resync_time, detection_time,
         response_time, start_time;

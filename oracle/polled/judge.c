@@ -183,7 +183,7 @@ static const struct cs_poll_series *series_for(const struct cs_polled_check *che
                                 cs_is_part(it->subject, CS_PT_GROUP);
         return is_of_role              ? whole
                : it->object != nullptr ? nullptr
-               : whole != nullptr      ? whole
+               : whole != nullptr ? whole
                                   : cs_polls_series(check->polls, it->subject, CS_POLLED_WORKS);
     }
     const bool is_placed = it->object != nullptr && !cs_is_part(it->object, CS_PT_NODE);

@@ -4,7 +4,10 @@
 
 #include <string.h>
 
-#include "reports/language/numbers.h"
+#include "language/english/acceptance.h"
+#include "language/english/acceptance_tests.h"
+#include "language/english/common.h"
+#include "language/numbers.h"
 
 struct layout {
     struct cs_document *document;

@@ -1,4 +1,8 @@
 /* What an assessment says about another architecture. */
+#include "language/english/architectures.h"
+#include "language/english/assessment.h"
+#include "language/english/common.h"
+#include "language/english/first.h"
 #include "reports/assessment/layout.h"
 #include "reports/campaigns/architectures/layout.h"
 #include "sim/base/json_writer.h"

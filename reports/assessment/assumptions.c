@@ -1,6 +1,8 @@
 /* What an assessment rests on: how it was confirmed, other failure rates, and the rates it used. */
+#include "language/english/assessment.h"
+#include "language/english/common.h"
+#include "language/folders.h"
 #include "reports/assessment/layout.h"
-#include "reports/language/folders.h"
 
 /* ---- The confirmation ---- */
 

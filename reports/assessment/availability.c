@@ -1,5 +1,8 @@
 /* The downtime of each service, and its causes, as designed and with the changes. */
 
+#include "language/english/assessment.h"
+#include "language/english/common.h"
+#include "language/english/front.h"
 #include "reports/assessment/layout.h"
 #include "reports/campaigns/periods.h"
 
@@ -8,7 +11,7 @@ struct service_rows {
     struct service_row {
         const char *name;
         const struct cs_campaign_service *services[CS_BOTH]; /* NULL: the design has none */
-    } * list;
+    } *list;
     size_t count;
 };
 

@@ -2,6 +2,8 @@
  */
 #include <string.h>
 
+#include "language/english/assessment.h"
+#include "language/english/campaigns.h"
 #include "reports/assessment/summary.h"
 #include "reports/campaigns/summary/page.h"
 #include "reports/run/review.h"

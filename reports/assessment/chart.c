@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/english/assessment.h"
+#include "language/english/front.h"
 #include "reports/assessment/layout.h"
 #include "reports/campaigns/axes.h"
 
@@ -232,7 +234,7 @@ static void draw_steps(const struct chart *chart)
     const struct cs_assessment_summary *summary = chart->summary;
     struct cs_arena *arena = chart->drawing.arena;
     size_t count = summary->assessment->n_steps + 1, first = 0;
-    int(*places)[2] = cs_arena_take(arena, cs_array_bytes(count, sizeof *places));
+    int (*places)[2] = cs_arena_take(arena, cs_array_bytes(count, sizeof *places));
     struct steps steps = {places, count, CS_NEW_ARRAY(arena, struct area, count), 0};
     for (size_t i = 0; i < count; i++) {
         const struct cs_combination *it = cs_step_reached(summary->assessment, i);
@@ -253,7 +255,7 @@ static void draw_steps(const struct chart *chart)
     }
     write_label(chart, &steps, first, label);
     if (count > 1) {
-        cs_sheet_curve(chart->drawing.sheet, CS_ON_CURVES, (const int(*)[2])places, count);
+        cs_sheet_curve(chart->drawing.sheet, CS_ON_CURVES, (const int (*)[2])places, count);
     }
 }
 

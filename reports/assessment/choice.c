@@ -1,6 +1,9 @@
 /* Why an assessment chose its changes, what became of the others, and what more money would buy. */
 #include <string.h>
 
+#include "language/english/architectures.h"
+#include "language/english/assessment.h"
+#include "language/english/common.h"
 #include "reports/assessment/summary.h"
 #include "reports/weak_points/summary.h"
 

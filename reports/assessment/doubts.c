@@ -1,4 +1,5 @@
 /* How sure the answer of an assessment is: the chances of its targets, and the ranges. */
+#include "language/english/assessment.h"
 #include "reports/assessment/summary.h"
 
 /* Without targets, or with an availability that is not surely met. */

@@ -2,6 +2,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/english/architectures.h"
+#include "language/english/assessment.h"
+#include "language/english/common.h"
+#include "language/english/weak_points.h"
 #include "reports/assessment/layout.h"
 #include "reports/weak_points/summary.h"
 

@@ -1,6 +1,8 @@
 /* The figures and names that all parts of an assessment have in common. */
 #include <string.h>
 
+#include "language/english/assessment.h"
+#include "language/english/common.h"
 #include "reports/assessment/summary.h"
 #include "reports/run/report.h"
 

@@ -3,11 +3,12 @@
 #include <inttypes.h>
 #include <math.h>
 
+#include "language/english/assessment.h"
+#include "language/tasks.h"
 #include "reports/acceptance/report.h"
 #include "reports/assessment/layout.h"
 #include "reports/assessment/summary.h"
 #include "reports/campaigns/periods.h"
-#include "reports/language/tasks.h"
 #include "reports/run/review.h"
 #include "reports/run/summary.h"
 #include "reports/weak_points/summary.h"

@@ -1,4 +1,5 @@
 /* The table of what each kind of standby and each link must carry in a failover. */
+#include "language/english/assessment.h"
 #include "reports/assessment/layout.h"
 #include "sim/base/amounts.h"
 #include "sim/base/json_writer.h"

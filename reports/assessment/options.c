@@ -2,6 +2,8 @@
 #include <math.h>
 #include <string.h>
 
+#include "language/english/advice.h"
+#include "language/english/assessment.h"
 #include "reports/assessment/layout.h"
 
 /* The combination that has nothing but the upgrade; NULL: none was simulated. */

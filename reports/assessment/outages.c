@@ -3,6 +3,9 @@
 #include <math.h>
 #include <string.h>
 
+#include "language/english/assessment.h"
+#include "language/english/common.h"
+#include "language/english/weak_points.h"
 #include "reports/assessment/summary.h"
 #include "reports/weak_points/summary.h"
 

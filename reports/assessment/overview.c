@@ -1,5 +1,9 @@
 /* The first screen of an assessment, which is also page one: the targets, the changes, their
  * alternatives, and what the answer rests on. */
+#include "language/english/architectures.h"
+#include "language/english/assessment.h"
+#include "language/english/common.h"
+#include "language/english/first.h"
 #include "reports/assessment/layout.h"
 #include "reports/assessment/results.h"
 

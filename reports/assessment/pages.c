@@ -1,6 +1,10 @@
 /* The document of an assessment: the verdict and what to do on page one, then the evidence, then
  * on request the appendix and the acceptance test plan. */
 #include "reports/run/pages.h"
+#include "language/english/assessment.h"
+#include "language/english/common.h"
+#include "language/english/review.h"
+#include "language/english/weak_points.h"
 #include "reports/acceptance/report.h"
 #include "reports/assessment/layout.h"
 #include "reports/run/review_summary.h"

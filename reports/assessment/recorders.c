@@ -1,11 +1,13 @@
 /* The recording servers with their cameras and protection, as designed and with the changes. */
 #include <string.h>
 
+#include "language/distributions.h"
+#include "language/english/assessment.h"
+#include "language/english/infrastructure.h"
+#include "language/outcome/pool.h"
 #include "outcome/lookup.h"
 #include "outcome/standbys.h"
 #include "reports/assessment/layout.h"
-#include "reports/language/distributions.h"
-#include "reports/language/outcome/pool.h"
 #include "reports/story/cameras.h"
 #include "sim/base/map.h"
 

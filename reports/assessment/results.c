@@ -2,8 +2,11 @@
 #include "reports/assessment/results.h"
 #include "reports/campaigns/periods.h"
 
+#include "language/english/assessment.h"
+#include "language/english/common.h"
+#include "language/english/suite.h"
+#include "language/names.h"
 #include "reports/assessment/summary.h"
-#include "reports/language/names.h"
 #include "reports/weak_points/summary.h"
 #include "sim/base/json_writer.h"
 

@@ -1,8 +1,11 @@
 /* The recommended changes as rows: what each is for, and the downtime that it leaves. */
 #include <string.h>
 
+#include "language/english/assessment.h"
+#include "language/english/common.h"
+#include "language/english/front.h"
+#include "language/names.h"
 #include "reports/assessment/summary.h"
-#include "reports/language/names.h"
 
 const struct cs_combination *cs_step_reached(const struct cs_assessment *assessment, size_t steps)
 {

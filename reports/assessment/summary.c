@@ -3,7 +3,9 @@
 
 #include <string.h>
 
-#include "reports/language/folders.h"
+#include "language/english/assessment.h"
+#include "language/english/front.h"
+#include "language/folders.h"
 
 enum { CAUSES_NAMED = 2, MISSES_TOLD = 3 };
 

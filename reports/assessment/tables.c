@@ -1,4 +1,8 @@
 /* The tables behind the overview: the effect of each step, and of each type of failure. */
+#include "language/english/architectures.h"
+#include "language/english/assessment.h"
+#include "language/english/common.h"
+#include "language/english/weak_points.h"
 #include "reports/assessment/layout.h"
 
 enum { SUBJECT_COLUMNS = 3 }; /* further subjects go into further tables */

@@ -1,4 +1,7 @@
 /* The targets of an assessment as rows: how the design stands with each, before and after. */
+#include "language/english/assessment.h"
+#include "language/english/common.h"
+#include "language/english/front.h"
 #include "reports/assessment/summary.h"
 #include "reports/campaigns/periods.h"
 #include "reports/weak_points/summary.h"

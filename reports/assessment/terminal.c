@@ -1,5 +1,7 @@
 /* An assessment on a terminal: the verdict, the first screen, all of it, and the list of changes.
  */
+#include "language/english/architectures.h"
+#include "language/english/assessment.h"
 #include "reports/assessment/layout.h"
 
 static struct cs_assessment_layout begin(const struct cs_assessment_report *report)

@@ -1,9 +1,11 @@
 #include "reports/assessment/test_case.h"
 #include "reports/campaigns/periods.h"
 
+#include "language/english/front.h"
+#include "language/english/suite.h"
+#include "language/numbers.h"
 #include "reports/assessment/summary.h"
 #include "reports/campaigns/tell.h"
-#include "reports/language/numbers.h"
 #include "reports/weak_points/summary.h"
 
 static struct cs_document words_in(struct cs_arena *arena)

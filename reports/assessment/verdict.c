@@ -1,6 +1,11 @@
 /* The headline of an assessment, and the sentences below it. */
 #include <math.h>
 
+#include "language/english/architectures.h"
+#include "language/english/assessment.h"
+#include "language/english/common.h"
+#include "language/english/front.h"
+#include "language/english/review.h"
 #include "reports/assessment/summary.h"
 #include "reports/run/review.h"
 #include "study/architectures/result.h"
@@ -271,7 +276,7 @@ static void select_without_targets(struct cs_assessment_summary *summary)
             {"span", cs_say_series(words, after, count, CS_T_AND_LAST)});
     }
     summary->sentence = cs_doc_fixed(words, assessment->n_untested > 0 ? CS_T_ASSESS_MEETS_UNTESTED
-                                            : has_steps                ? CS_T_ASSESS_NO_TARGETS
+                                            : has_steps ? CS_T_ASSESS_NO_TARGETS
                                                         : CS_T_ASSESS_NO_TARGETS_NO_GAIN);
 }
 

@@ -1,5 +1,9 @@
 /* The largest weak points of the design, and those that remain. Their downtime per year is left to
  * the section on availability, which has it from whole simulated years. */
+#include "language/english/weak_points.h"
+#include "language/english/assessment.h"
+#include "language/english/common.h"
+#include "language/english/front.h"
 #include "reports/assessment/layout.h"
 #include "reports/weak_points/summary.h"
 

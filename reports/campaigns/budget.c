@@ -1,4 +1,6 @@
 /* Downtime by cause: the initial failure of each outage. */
+#include "language/english/campaigns.h"
+#include "language/english/common.h"
 #include "reports/campaigns/pictures.h"
 #include "reports/campaigns/subjects.h"
 #include "sim/base/stats.h"

@@ -1,10 +1,16 @@
 /* What a campaign came to. */
 #include <string.h>
 
+#include "language/english/advice.h"
+#include "language/english/campaigns.h"
+#include "language/english/common.h"
+#include "language/english/first.h"
+#include "language/english/front.h"
+#include "language/english/records.h"
+#include "language/names.h"
 #include "reports/campaigns/periods.h"
 #include "reports/campaigns/summary/layout.h"
 #include "reports/campaigns/summary/parts.h"
-#include "reports/language/names.h"
 #include "reports/run/advice.h"
 #include "reports/run/report.h"
 #include "vocabulary/software.h"

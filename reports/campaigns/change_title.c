@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "language/english/campaigns.h"
+#include "language/english/common.h"
 #include "reports/campaigns/numbers.h"
 #include "sim/base/caseless.h"
 

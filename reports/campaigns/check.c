@@ -1,6 +1,7 @@
 /* Whether what was simulated is what was computed. If it is not, that is said once. */
 #include <string.h>
 
+#include "language/english/campaigns.h"
 #include "reports/campaigns/tell.h"
 
 /* The headline if it is one of them, else the first that disagrees; how many do. NULL: none. */

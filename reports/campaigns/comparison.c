@@ -2,6 +2,10 @@
 #include <math.h>
 #include <string.h>
 
+#include "language/english/architectures.h"
+#include "language/english/campaigns.h"
+#include "language/english/common.h"
+#include "language/english/front.h"
 #include "reports/campaigns/architectures/layout.h"
 #include "reports/campaigns/pictures.h"
 #include "reports/campaigns/subjects.h"

@@ -1,6 +1,7 @@
 /* Pictures of rows: a label, a bar or a point, and a figure. */
 #include <math.h>
 
+#include "language/english/campaigns.h"
 #include "reports/campaigns/pictures.h"
 
 constexpr int ABOVE = 34 * CS_PIXEL;

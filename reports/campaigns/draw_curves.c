@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/english/campaigns.h"
 #include "reports/campaigns/axes.h"
 #include "reports/campaigns/pictures.h"
 
@@ -103,12 +104,12 @@ static void draw_lengths_of(const struct cs_axes *plot, const struct cs_campaign
                             size_t curve)
 {
     struct cs_arena *arena = plot->drawing->arena;
-    int(*places)[2] = cs_arena_take(arena, cs_array_bytes(service->n_lengths, sizeof *places));
+    int (*places)[2] = cs_arena_take(arena, cs_array_bytes(service->n_lengths, sizeof *places));
     for (size_t i = 0; i < service->n_lengths; i++) {
         places[i][0] = cs_axes_x(plot, log10(fmax((double)service->lengths[i].us, 1)));
         places[i][1] = cs_axes_y(plot, service->lengths[i].share);
     }
-    cs_sheet_curve(plot->drawing->sheet, CS_ON_CURVES + curve % CURVES, (const int(*)[2])places,
+    cs_sheet_curve(plot->drawing->sheet, CS_ON_CURVES + curve % CURVES, (const int (*)[2])places,
                    service->n_lengths);
 }
 
@@ -307,7 +308,7 @@ static void draw_steps(struct cs_canvas *canvas, const struct cs_axes *plot,
                        const struct steps *steps, size_t curve)
 {
     struct cs_arena *arena = canvas->drawing.arena;
-    int(*places)[2] = cs_arena_take(arena, cs_array_bytes(steps->count, sizeof *places));
+    int (*places)[2] = cs_arena_take(arena, cs_array_bytes(steps->count, sizeof *places));
     size_t count = 0;
     for (size_t i = 0; i < steps->count; i++) {
         const struct cs_campaign_service *service = service_at(canvas, i * steps->curves + curve);
@@ -320,7 +321,7 @@ static void draw_steps(struct cs_canvas *canvas, const struct cs_axes *plot,
             count++;
         }
     }
-    cs_sheet_curve(canvas->drawing.sheet, CS_ON_CURVES + curve % CURVES, (const int(*)[2])places,
+    cs_sheet_curve(canvas->drawing.sheet, CS_ON_CURVES + curve % CURVES, (const int (*)[2])places,
                    count);
 }
 

@@ -3,6 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/english/architectures.h"
+#include "language/english/assessment.h"
+#include "language/english/campaigns.h"
+#include "language/english/common.h"
 #include "reports/campaigns/summary/page.h"
 
 #define OF " of "

@@ -1,5 +1,5 @@
 /* Results that name files without their folders, for reports that are sent to customers. */
-#include "reports/language/folders.h"
+#include "language/folders.h"
 
 #include <string.h>
 

@@ -3,12 +3,12 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "language/tasks.h"
 #include "reports/campaigns/architectures/layout.h"
 #include "reports/campaigns/campaign_report.h"
 #include "reports/campaigns/numbers.h"
 #include "reports/campaigns/periods.h"
 #include "reports/campaigns/summary/layout.h"
-#include "reports/language/tasks.h"
 #include "reports/run/advice.h"
 #include "sim/base/json_writer.h"
 

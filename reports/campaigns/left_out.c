@@ -1,6 +1,10 @@
 /* The failures that the figures don't include: those without a rate, and those without a model. */
 #include <string.h>
 
+#include "language/english/architectures.h"
+#include "language/english/campaigns.h"
+#include "language/english/common.h"
+#include "language/english/report.h"
 #include "reports/campaigns/summary/parts.h"
 #include "reports/campaigns/tell.h"
 #include "sim/base/caseless.h"

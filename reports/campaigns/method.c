@@ -2,6 +2,9 @@
 #include <math.h>
 #include <string.h>
 
+#include "language/english/campaigns.h"
+#include "language/english/common.h"
+#include "language/english/report.h"
 #include "reports/campaigns/pictures.h"
 #include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/ranges.h"

@@ -3,7 +3,7 @@
 #define CS_CAMPAIGN_NUMBERS_H
 
 #include "campaign/result.h"
-#include "reports/language/numbers.h"
+#include "language/numbers.h"
 
 /* An estimate as "value (low to high)"; the interval is left out when nothing is known of it, and
  * the numbers get a digit more where the interval would look like one number. */

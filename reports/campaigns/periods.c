@@ -4,6 +4,8 @@
 #include <math.h>
 
 #include "campaign/verdicts.h"
+#include "language/english/common.h"
+#include "language/english/front.h"
 #include "reports/campaigns/axes.h"
 #include "reports/campaigns/summary/parts.h"
 #include "sim/base/json_writer.h"

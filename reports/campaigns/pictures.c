@@ -1,5 +1,7 @@
 #include "reports/campaigns/pictures.h"
 
+#include "language/english/campaigns.h"
+
 enum { PAGE_WIDTH = 900 };
 
 const struct cs_campaign_result *cs_picture_campaign(const struct cs_campaign_picture *picture)

@@ -1,3 +1,5 @@
+#include "language/english/advice.h"
+#include "language/english/common.h"
 #include "reports/campaigns/files.h"
 #include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/layout.h"

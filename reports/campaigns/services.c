@@ -1,4 +1,7 @@
 /* The availability of each service, and the duration of its outages. */
+#include "language/english/campaigns.h"
+#include "language/english/common.h"
+#include "language/english/report.h"
 #include "reports/campaigns/pictures.h"
 #include "reports/campaigns/summary/parts.h"
 

@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "language/english/campaigns.h"
 #include "reports/campaigns/summary/parts.h"
 
 size_t cs_length_of_kind(const struct cs_campaign_service *service)

@@ -2,6 +2,8 @@
 #include <math.h>
 #include <string.h>
 
+#include "language/english/campaigns.h"
+#include "language/english/common.h"
 #include "reports/campaigns/change_title.h"
 #include "reports/campaigns/pictures.h"
 #include "reports/campaigns/subjects.h"

@@ -2,6 +2,9 @@
 
 #include <math.h>
 
+#include "language/english/campaigns.h"
+#include "language/english/common.h"
+#include "language/english/front.h"
 #include "reports/campaigns/periods.h"
 
 enum cs_ink cs_availability_ink(enum cs_campaign_standing limit_verdict)

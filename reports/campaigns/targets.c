@@ -1,4 +1,6 @@
 /* The table of all targets. */
+#include "language/english/common.h"
+#include "language/english/first.h"
 #include "reports/campaigns/summary/parts.h"
 
 const char *cs_say_target(struct cs_arena *arena, const struct cs_campaign_target *target)

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "language/english/campaigns.h"
 #include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/parts.h"
 

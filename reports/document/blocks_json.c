@@ -4,9 +4,9 @@
 #include "reports/document/document.h"
 #include "sim/base/json_writer.h"
 
-static const char *const tones[CS_INKS] = {
-    [CS_INK_PLAIN] = "plain", [CS_INK_BOLD] = "bold",   [CS_INK_GOOD] = "good",
-    [CS_INK_BAD] = "bad",     [CS_INK_DOUBT] = "doubt", [CS_INK_FAINT] = "faint"};
+static const char *const tones[CS_INKS] = {[CS_INK_PLAIN] = "plain", [CS_INK_BOLD] = "bold",
+                                           [CS_INK_GOOD] = "good",   [CS_INK_BAD] = "bad",
+                                           [CS_INK_DOUBT] = "doubt", [CS_INK_FAINT] = "faint"};
 
 /* In thousandths of the column. */
 static void put_gauge(struct cs_text *out, const struct cs_gauge *gauge)

@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "language/english/report.h"
+
 const char *cs_cover_note(struct cs_arena *arena, const struct cs_cover *cover)
 {
     bool has_date = cover->date != nullptr && cover->date[0] != '\0';

@@ -4,9 +4,9 @@
 #ifndef CS_DOCUMENT_H
 #define CS_DOCUMENT_H
 
+#include "language/language.h"
+#include "language/paper.h"
 #include "oracle/verdict.h"
-#include "reports/language/language.h"
-#include "reports/language/paper.h"
 #include "reports/story/story.h"
 #include "reports/story/told_actions.h"
 

@@ -1,6 +1,11 @@
 /* Finds the title page, the summary and the place of the contents among a document's blocks. */
 #include "reports/document/outline.h"
 
+#include "language/english/assessment.h"
+#include "language/english/common.h"
+#include "language/english/cover.h"
+#include "language/english/report.h"
+
 /* Without a title page, the contents begin the last part; in a document without parts, they follow
  * its first section. */
 struct cs_doc_outline cs_outline_of(const struct cs_document *document)

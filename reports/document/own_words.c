@@ -3,6 +3,23 @@
 
 #include <string.h>
 
+#include "language/english/acceptance.h"
+#include "language/english/appendix.h"
+#include "language/english/architectures.h"
+#include "language/english/assessment.h"
+#include "language/english/brief.h"
+#include "language/english/campaigns.h"
+#include "language/english/common.h"
+#include "language/english/cover.h"
+#include "language/english/first.h"
+#include "language/english/front.h"
+#include "language/english/incident.h"
+#include "language/english/lead.h"
+#include "language/english/report.h"
+#include "language/english/review.h"
+#include "language/english/suite.h"
+#include "language/english/timeline.h"
+#include "language/english/weak_points.h"
 #include "sim/base/caseless.h"
 
 static const struct section {

@@ -1,6 +1,11 @@
 /* The parts of the report on drills in their order, for paper and for a terminal. */
+#include "language/english/common.h"
+#include "language/english/drill.h"
+#include "language/english/lead.h"
+#include "language/english/report.h"
+#include "language/english/suite.h"
+#include "language/outcome/story.h"
 #include "reports/drill/parts.h"
-#include "reports/language/outcome/story.h"
 
 #define SAY CS_DRILL_SAY
 

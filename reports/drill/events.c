@@ -2,6 +2,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/english/drill.h"
+#include "language/english/report.h"
 #include "outcome/index.h"
 #include "reports/drill/parts.h"
 #include "reports/run/summary.h"

@@ -1,6 +1,7 @@
 /* The expectations of a drill in lists and tables. */
 #include <string.h>
 
+#include "language/english/drill.h"
 #include "reports/drill/parts.h"
 
 #define SAY CS_DRILL_SAY

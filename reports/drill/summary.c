@@ -1,8 +1,10 @@
 /* What a drill has measured, in sentences and tables. */
 #include <string.h>
 
+#include "language/english/drill.h"
+#include "language/english/first.h"
+#include "language/outcome/story.h"
 #include "reports/drill/parts.h"
-#include "reports/language/outcome/story.h"
 #include "reports/run/summary.h"
 
 #define SAY CS_DRILL_SAY

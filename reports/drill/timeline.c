@@ -1,4 +1,6 @@
 /* Draws a drill: its steps, a lane for each watched service, and one for each role. */
+#include "language/english/drill.h"
+#include "language/english/lead.h"
 #include "reports/drill/parts.h"
 #include "reports/pictures/story/scale.h"
 

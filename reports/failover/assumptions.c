@@ -1,6 +1,10 @@
 /* One list of all that the tests assume, for the customer to confirm. */
 #include <string.h>
 
+#include "language/english/brief.h"
+#include "language/english/common.h"
+#include "language/english/infrastructure.h"
+#include "language/english/suite.h"
 #include "reports/failover/report.h"
 #include "reports/run/pages.h"
 #include "reports/story/infrastructure.h"

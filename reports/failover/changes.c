@@ -1,8 +1,12 @@
 /* The changes between the two designs, and the misses that remain after them. */
 #include <string.h>
 
+#include "language/english/assessment.h"
+#include "language/english/campaigns.h"
+#include "language/english/common.h"
+#include "language/english/suite.h"
+#include "language/names.h"
 #include "reports/failover/report.h"
-#include "reports/language/names.h"
 #include "reports/run/lead/lead.h"
 #include "reports/weak_points/summary.h"
 

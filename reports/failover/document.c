@@ -1,6 +1,12 @@
 /* The parts of the failover test report, in their order. */
 #include <string.h>
 
+#include "language/english/assessment.h"
+#include "language/english/brief.h"
+#include "language/english/common.h"
+#include "language/english/lead.h"
+#include "language/english/report.h"
+#include "language/english/suite.h"
 #include "outcome/pool.h"
 #include "reports/document/own_words.h"
 #include "reports/failover/report.h"

@@ -1,6 +1,8 @@
 /* The verdict on a whole suite, and the sentences below it. */
 #include <string.h>
 
+#include "language/english/assessment.h"
+#include "language/english/suite.h"
 #include "reports/failover/report.h"
 #include "reports/run/lead/lead.h"
 

@@ -1,5 +1,6 @@
 /* The numbers of tests, as sentences have them. */
-#include "reports/language/numbers.h"
+#include "language/numbers.h"
+#include "language/english/suite.h"
 #include "reports/failover/report.h"
 
 const char *cs_tests_named(const struct cs_document *document, const bool *chosen, size_t count)

@@ -1,6 +1,9 @@
 /* A row for each test, with its result on each design. */
 #include <string.h>
 
+#include "language/english/assessment.h"
+#include "language/english/common.h"
+#include "language/english/suite.h"
 #include "reports/failover/report.h"
 #include "reports/run/lead/lead.h"
 #include "reports/run/pages.h"

@@ -2,8 +2,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/first.h"
+#include "language/english/report.h"
+#include "language/english/suite.h"
+#include "language/names.h"
 #include "reports/failover/report.h"
-#include "reports/language/names.h"
 
 /* Lines that the first sentences, the results and the changes have together on a page of A4 and of
  * Letter. */

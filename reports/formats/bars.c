@@ -1,6 +1,7 @@
 /* A timeline of letters, for tickets: who was out, and when. */
 #include <string.h>
 
+#include "language/english/timeline.h"
 #include "reports/formats/format.h"
 #include "reports/run/clock.h"
 #include "reports/run/summary.h"

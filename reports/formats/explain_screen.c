@@ -1,10 +1,10 @@
 /* reports/formats/explain_screen.c: the first screen of an explanation. */
 #include <string.h>
 
+#include "language/outcome/pair.h"
+#include "language/screen.h"
 #include "reports/document/document.h"
 #include "reports/formats/terminal.h"
-#include "reports/language/outcome/pair.h"
-#include "reports/language/screen.h"
 #include "reports/story/explain.h"
 #include "reports/story/explain_logged.h"
 #include "reports/story/infrastructure.h"

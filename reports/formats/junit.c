@@ -1,6 +1,6 @@
 #include "reports/formats/junit.h"
 
-#include "reports/language/markup.h"
+#include "language/markup.h"
 
 static void put_attribute(const struct cs_junit *junit, struct cs_text *out, const char *name,
                           const char *value)

@@ -2,6 +2,9 @@
  * timeline of letters; their tables are all there. */
 #include <string.h>
 
+#include "language/english/assessment.h"
+#include "language/english/common.h"
+#include "language/english/report.h"
 #include "reports/formats/format.h"
 
 /* Whether the character at `at` could begin markup: always; where the text begins, as a list does;

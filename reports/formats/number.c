@@ -1,6 +1,9 @@
 /* Puts the number of a report behind another fact of its cover. */
 #include "reports/formats/number.h"
 
+#include "language/english/assessment.h"
+#include "language/english/report.h"
+
 const char *cs_with_report_number(const struct cs_document *document, const char *text)
 {
     const struct cs_cover *cover = document->cover;

@@ -2,12 +2,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "language/english/report.h"
+#include "language/markup.h"
 #include "reports/document/outline.h"
 #include "reports/formats/block_svg.h"
 #include "reports/formats/format.h"
 #include "reports/formats/number.h"
 #include "reports/formats/pdf/pdf.h"
-#include "reports/language/markup.h"
 #include "reports/pictures/glyphs.h"
 #include "reports/run/report.h"
 

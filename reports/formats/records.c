@@ -2,10 +2,10 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "language/markup.h"
 #include "reports/formats/format.h"
 #include "reports/formats/junit.h"
 #include "reports/formats/terminal.h"
-#include "reports/language/markup.h"
 
 bool cs_format_trace(const struct cs_report *report, const struct cs_report_tools *tools,
                      struct cs_text *out, struct cs_text *why)

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "reports/language/shell.h"
+#include "language/shell.h"
 #include "reports/run/screen.h"
 
 /* " --set Cluster.X=0" for each line "set=Cluster.X=0"; false for a line that is no option of a

@@ -2,8 +2,8 @@
 #ifndef CS_REPORT_TEXT_H
 #define CS_REPORT_TEXT_H
 
+#include "language/paper.h"
 #include "oracle/verdict.h"
-#include "reports/language/paper.h"
 #include "reports/story/story.h"
 
 struct cs_advice_list;

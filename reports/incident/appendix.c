@@ -1,6 +1,10 @@
 /* The sections of an incident's report in which things are looked up. */
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/incident.h"
+#include "language/english/incident_records.h"
+#include "language/english/report.h"
 #include "reports/incident/layout.h"
 
 enum { ON_PAPER = 80 }; /* rows of a long table; a page has further ones folded */

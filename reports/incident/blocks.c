@@ -1,6 +1,10 @@
 /* The blocks of an incident's first pages, which the terminal shares. */
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/incident.h"
+#include "language/english/incident_records.h"
+#include "language/english/report.h"
 #include "reports/incident/layout.h"
 
 struct cs_incident_layout cs_incident_layout_new(const struct cs_incident_summary *summary,

@@ -1,6 +1,8 @@
 /* What was seen of an incident, what is derived, what is unknown, and the limits of all that. */
 #include <string.h>
 
+#include "language/english/incident.h"
+#include "language/english/incident_records.h"
 #include "reports/incident/clock.h"
 #include "reports/incident/replay.h"
 #include "reports/incident/summary.h"

@@ -4,8 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/english/import.h"
+#include "language/english/incident.h"
+#include "language/english/incident_records.h"
+#include "language/english/replay.h"
+#include "language/numbers.h"
 #include "reports/incident/clock.h"
-#include "reports/language/numbers.h"
 #include "sim/base/caseless.h"
 #include "sim/base/map.h"
 

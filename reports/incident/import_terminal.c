@@ -1,11 +1,14 @@
 /* The first screen of `import`, and the same with nothing shortened. */
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/import.h"
+#include "language/english/incident.h"
+#include "language/screen.h"
+#include "language/shell.h"
 #include "reports/incident/clock.h"
 #include "reports/incident/import_summary.h"
 #include "reports/incident/layout.h"
-#include "reports/language/screen.h"
-#include "reports/language/shell.h"
 
 /* On the first screen. */
 enum { INCIDENTS = 10, WITH_CAUSES = 3, DURATIONS = 3, UNDATED = 3, PROBLEMS = 4, LINES = 28 };

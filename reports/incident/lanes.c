@@ -5,6 +5,8 @@
 
 #include <string.h>
 
+#include "language/english/incident.h"
+
 struct making {
     const struct cs_log_words *words;
     const struct cs_incident *incident;

@@ -1,5 +1,8 @@
 /* The report of an incident. First what was affected, why and when; then what happened, and how
  * much of that is certain; on request the appendix. */
+#include "language/english/common.h"
+#include "language/english/incident.h"
+#include "language/english/lead.h"
 #include "reports/incident/replay.h"
 
 static void add_timeline(const struct cs_incident_layout *layout)

@@ -1,4 +1,7 @@
 /* A replay as the section of a report, and on a first screen. */
+#include "language/english/advice.h"
+#include "language/english/common.h"
+#include "language/english/replay.h"
 #include "reports/incident/replay.h"
 #include "reports/run/advice.h"
 

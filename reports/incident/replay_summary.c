@@ -1,8 +1,12 @@
 /* Selects what is said about a replay. */
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/incident.h"
+#include "language/english/incident_records.h"
+#include "language/english/replay.h"
+#include "language/numbers.h"
 #include "reports/incident/replay.h"
-#include "reports/language/numbers.h"
 
 enum { MOST_STEPS = 6, MOST_NAMES = 8 };
 

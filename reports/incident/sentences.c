@@ -2,8 +2,11 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/incident.h"
+#include "language/english/incident_records.h"
+#include "language/numbers.h"
 #include "reports/incident/words.h"
-#include "reports/language/numbers.h"
 #include "sim/base/caseless.h"
 
 enum { VARIANTS = 4 };

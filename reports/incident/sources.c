@@ -1,6 +1,7 @@
 /* What is said about the files that were read. */
 #include <string.h>
 
+#include "language/english/incident.h"
 #include "reports/incident/clock.h"
 #include "reports/incident/summary.h"
 #include "sim/base/map.h"

@@ -1,4 +1,5 @@
 /* The short account of an incident: its key records, with repeats folded. */
+#include "language/english/incident.h"
 #include "reports/incident/summary.h"
 #include "sim/base/caseless.h"
 

@@ -3,9 +3,14 @@
 
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/incident.h"
+#include "language/english/incident_records.h"
+#include "language/english/replay.h"
+#include "language/english/report.h"
+#include "language/numbers.h"
 #include "reports/incident/clock.h"
 #include "reports/incident/replay.h"
-#include "reports/language/numbers.h"
 #include "reports/run/report.h"
 #include "sim/base/caseless.h"
 

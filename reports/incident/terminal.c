@@ -1,4 +1,7 @@
 /* An incident on a terminal: its first screen, and all of it. */
+#include "language/english/common.h"
+#include "language/english/import.h"
+#include "language/english/incident.h"
 #include "reports/incident/replay.h"
 
 enum { ROLES = 5, STEPS = 9, OPEN = 4 }; /* on the first screen */

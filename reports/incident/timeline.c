@@ -1,6 +1,10 @@
 /* Draws the timeline of an incident: a lane for each node and role, under clock times. */
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/front.h"
+#include "language/english/incident.h"
+#include "language/english/report.h"
 #include "reports/incident/clock.h"
 #include "reports/incident/lanes.h"
 #include "reports/incident/layout.h"

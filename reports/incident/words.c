@@ -3,8 +3,11 @@
 
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/incident.h"
+#include "language/english/incident_records.h"
+#include "language/numbers.h"
 #include "reports/incident/clock.h"
-#include "reports/language/numbers.h"
 #include "sim/base/caseless.h"
 
 enum { MILLISECOND = 1000 };

@@ -4,7 +4,7 @@
 #define CS_INCIDENT_WORDS_H
 
 #include "import/incident.h"
-#include "reports/language/language.h"
+#include "language/language.h"
 
 #define CS_INCIDENT_MEMORY ((size_t)1 << 30) /* the most that an output takes */
 

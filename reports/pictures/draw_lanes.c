@@ -1,6 +1,9 @@
 /* Lanes with their axis, their legend and the marks of what was done. */
 #include <string.h>
 
+#include "language/english/pictures.h"
+#include "language/english/report.h"
+#include "language/english/timeline.h"
 #include "reports/pictures/drawing.h"
 #include "reports/pictures/flags.h"
 #include "reports/pictures/missed.h"

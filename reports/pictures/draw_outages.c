@@ -1,6 +1,8 @@
 /* When each service was unavailable, for how long in all, and in which phases. */
 #include <string.h>
 
+#include "language/english/report.h"
+#include "language/english/timeline.h"
 #include "reports/pictures/drawing.h"
 #include "reports/pictures/phase_boxes.h"
 #include "reports/run/report.h"

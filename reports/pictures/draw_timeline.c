@@ -1,4 +1,7 @@
 /* The lanes of the run; those that never changed are named below them. */
+#include "language/english/appendix.h"
+#include "language/english/common.h"
+#include "language/english/timeline.h"
 #include "reports/pictures/drawing.h"
 
 static bool changes(const struct cs_lane *lane)

@@ -2,6 +2,9 @@
 
 #include <string.h>
 
+#include "language/english/appendix.h"
+#include "language/english/pictures.h"
+#include "language/english/records.h"
 #include "reports/pictures/missed.h"
 #include "reports/run/report.h"
 

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "reports/language/markup.h"
+#include "language/markup.h"
 #include "reports/pictures/glyphs.h"
 
 #define FONT      "Open Sans"  /* that of the reports */

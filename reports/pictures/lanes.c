@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/timeline.h"
 #include "outcome/pair.h"
 #include "reports/pictures/lanes_out.h"
 #include "reports/story/infrastructure.h"

@@ -3,7 +3,7 @@
 #ifndef CS_LANES_H
 #define CS_LANES_H
 
-#include "reports/language/language.h"
+#include "language/language.h"
 #include "reports/story/story.h"
 #include "reports/story/told_actions.h"
 

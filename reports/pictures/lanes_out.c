@@ -3,6 +3,10 @@
 
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/first.h"
+#include "language/english/timeline.h"
+
 /* A stretch that changes what bars look like. Those of a list follow each other. */
 struct stretch {
     cs_time from, to;

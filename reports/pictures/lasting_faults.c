@@ -1,6 +1,9 @@
 /* Which part of a diagram has which fault, and for how long. */
 #include <string.h>
 
+#include "language/english/actions.h"
+#include "language/english/infrastructure.h"
+#include "language/english/pictures.h"
 #include "outcome/lookup.h"
 #include "reports/pictures/states.h"
 
@@ -16,7 +19,8 @@ static enum cs_fixed_text label_of(const struct cs_record *fault)
 {
     static const enum cs_fixed_text labels[CS_VERBS + 1] = {
 #define FAILED(verb, text) [CS_V_##verb] = CS_T_FAILED_##verb,
-#include "reports/language/english.def"
+#define ACTION_TEXT(verb, text)
+#include "language/english/actions.def"
     };
     enum cs_verb_id verb = cs_verb_named(fault->what);
     if ((verb == CS_V_POWER_LOSS || verb == CS_V_FREEZE) &&

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "reports/language/paper.h"
+#include "language/paper.h"
 
 enum { FIRST = ' ', LAST = '~', MIDDLING = 80, WIDE = 100 };
 

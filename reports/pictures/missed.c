@@ -1,5 +1,6 @@
 #include "reports/pictures/missed.h"
 
+#include "language/english/pictures.h"
 #include "reports/run/summary.h"
 
 cs_time cs_missed_limit(const struct cs_targets *targets, const char *subject)

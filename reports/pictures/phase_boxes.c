@@ -2,6 +2,11 @@
 
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/infrastructure.h"
+#include "language/english/pair.h"
+#include "language/english/pictures.h"
+#include "language/english/records.h"
 #include "reports/run/summary.h"
 
 /* ---- Names ---- */

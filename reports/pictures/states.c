@@ -3,9 +3,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/english/infrastructure.h"
+#include "language/english/pair.h"
+#include "language/english/pictures.h"
+#include "language/outcome/pair.h"
 #include "outcome/index.h"
 #include "outcome/lookup.h"
-#include "reports/language/outcome/pair.h"
 #include "reports/pictures/brief/marks.h"
 #include "reports/pictures/lanes.h"
 #include "reports/story/story.h"

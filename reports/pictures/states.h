@@ -3,7 +3,7 @@
 #ifndef CS_STATES_H
 #define CS_STATES_H
 
-#include "reports/language/language.h"
+#include "language/language.h"
 #include "reports/story/story.h"
 
 enum cs_state_tone {

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "reports/language/markup.h"
+#include "language/markup.h"
 #include "reports/pictures/gnuplot.h"
 
 /* The next number of a row, which ends with a tab or the line. */

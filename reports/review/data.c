@@ -1,9 +1,9 @@
 /* Design reviews for programs: JSON, CSV, JUnit XML. */
 #include <string.h>
 
+#include "language/markup.h"
 #include "reports/formats/csv.h"
 #include "reports/formats/junit.h"
-#include "reports/language/markup.h"
 #include "reports/review/review_report.h"
 #include "reports/run/advice.h"
 #include "sim/base/json_writer.h"

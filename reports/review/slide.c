@@ -1,4 +1,5 @@
 /* The findings of a design review as a picture: for slides, tickets and chats. */
+#include "language/english/review.h"
 #include "reports/pictures/drawing.h"
 #include "reports/review/review_report.h"
 

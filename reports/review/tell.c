@@ -1,7 +1,10 @@
 /* The document of a design review: the verdict, the largest risks, the findings, the design. */
 #include <string.h>
 
-#include "reports/language/folders.h"
+#include "language/english/common.h"
+#include "language/english/report.h"
+#include "language/english/review.h"
+#include "language/folders.h"
 #include "reports/review/review_report.h"
 #include "reports/run/report.h"
 
@@ -20,7 +23,7 @@ const char *cs_review_title(struct cs_arena *arena, const struct cs_review_repor
     const char *design = report->review->title;
     design = design == nullptr ? file_name(report->review) : design;
     return report->cover->title != nullptr ? report->cover->title
-           : design == nullptr             ? language->texts[CS_T_REVIEW]
+           : design == nullptr ? language->texts[CS_T_REVIEW]
                                : CS_FILLED(arena, language, CS_T_REVIEW_TITLE, {"design", design});
 }
 

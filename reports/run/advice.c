@@ -1,6 +1,9 @@
 #include "reports/run/advice.h"
 
-#include "reports/language/numbers.h"
+#include "language/english/advice.h"
+#include "language/english/architectures.h"
+#include "language/english/assessment.h"
+#include "language/numbers.h"
 #include "reports/run/report.h"
 
 const char *cs_say_cost(struct cs_arena *arena, const struct cs_language *language,

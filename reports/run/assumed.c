@@ -1,6 +1,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/report.h"
 #include "outcome/index.h"
 #include "outcome/lookup.h"
 #include "reports/run/settings.h"

@@ -3,6 +3,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/english/appendix.h"
+#include "language/english/brief.h"
+#include "language/english/common.h"
+#include "language/english/first.h"
+#include "language/english/infrastructure.h"
+#include "language/english/pair.h"
+#include "language/english/records.h"
+#include "language/english/report.h"
 #include "reports/run/pages.h"
 #include "reports/run/sources.h"
 #include "vocabulary/software.h"

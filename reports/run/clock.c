@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "language/english/appendix.h"
+#include "language/english/report.h"
 #include "reports/run/summary.h"
 
 const char *cs_doc_time(const struct cs_document *document, cs_time at)

@@ -5,6 +5,12 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "language/english/appendix.h"
+#include "language/english/brief.h"
+#include "language/english/common.h"
+#include "language/english/lead.h"
+#include "language/english/report.h"
+#include "language/english/timeline.h"
 #include "reports/run/clock.h"
 #include "reports/run/lead/comparison.h"
 #include "reports/run/pages.h"

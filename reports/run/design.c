@@ -1,8 +1,12 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "language/english/brief.h"
+#include "language/english/common.h"
+#include "language/english/infrastructure.h"
+#include "language/english/report.h"
+#include "language/outcome/pair.h"
 #include "outcome/lookup.h"
-#include "reports/language/outcome/pair.h"
 #include "reports/run/pages.h"
 #include "reports/run/pair.h"
 #include "reports/run/settings.h"

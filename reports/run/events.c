@@ -1,6 +1,8 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "language/english/common.h"
+#include "language/english/report.h"
 #include "outcome/index.h"
 #include "reports/run/clock.h"
 #include "reports/run/summary.h"

@@ -2,9 +2,15 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "language/english/architectures.h"
+#include "language/english/brief.h"
+#include "language/english/common.h"
+#include "language/english/infrastructure.h"
+#include "language/english/replicas.h"
+#include "language/english/report.h"
+#include "language/outcome/pair.h"
+#include "language/outcome/pool.h"
 #include "outcome/lookup.h"
-#include "reports/language/outcome/pair.h"
-#include "reports/language/outcome/pool.h"
 #include "reports/run/pages.h"
 #include "reports/run/pair.h"
 #include "reports/story/infrastructure.h"

@@ -3,7 +3,12 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "reports/language/outcome/pair.h"
+#include "language/english/common.h"
+#include "language/english/infrastructure.h"
+#include "language/english/records.h"
+#include "language/english/report.h"
+#include "language/english/timeline.h"
+#include "language/outcome/pair.h"
 #include "reports/run/clock.h"
 #include "reports/run/summary.h"
 #include "reports/story/infrastructure.h"

@@ -4,9 +4,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/english/brief.h"
+#include "language/english/infrastructure.h"
+#include "language/english/records.h"
+#include "language/english/replicas.h"
+#include "language/english/report.h"
+#include "language/outcome/pair.h"
 #include "outcome/index.h"
 #include "outcome/lookup.h"
-#include "reports/language/outcome/pair.h"
 #include "reports/run/summary.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/replicas.h"

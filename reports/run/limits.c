@@ -1,3 +1,6 @@
+#include "language/english/appendix.h"
+#include "language/english/common.h"
+#include "language/english/report.h"
 #include "reports/run/spread.h"
 
 void cs_doc_limits_section(struct cs_document *document)

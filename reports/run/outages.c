@@ -1,6 +1,9 @@
 /* Who was out, and for how long. */
 #include <string.h>
 
+#include "language/english/appendix.h"
+#include "language/english/common.h"
+#include "language/english/report.h"
 #include "reports/run/clock.h"
 #include "reports/run/summary.h"
 

@@ -4,6 +4,9 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "language/english/brief.h"
+#include "language/english/common.h"
+#include "language/english/report.h"
 #include "outcome/index.h"
 #include "outcome/lookup.h"
 #include "reports/run/advice.h"

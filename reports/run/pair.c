@@ -1,7 +1,8 @@
 #include "reports/run/pair.h"
 
+#include "language/english/pair.h"
+#include "language/outcome/pair.h"
 #include "outcome/lookup.h"
-#include "reports/language/outcome/pair.h"
 #include "reports/story/story.h"
 
 void cs_doc_pair_facts(struct cs_document *document)

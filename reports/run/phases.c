@@ -1,5 +1,7 @@
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/timeline.h"
 #include "reports/run/clock.h"
 
 /* A report with every breakdown of a year of trouble would be a book. */

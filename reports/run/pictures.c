@@ -1,3 +1,4 @@
+#include "language/english/appendix.h"
 #include "reports/run/report.h"
 
 void cs_doc_timeline_section(struct cs_document *document)

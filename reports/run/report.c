@@ -3,6 +3,10 @@
 
 #include <string.h>
 
+#include "language/english/advice.h"
+#include "language/english/appendix.h"
+#include "language/english/common.h"
+#include "language/english/report.h"
 #include "outcome/lookup.h"
 #include "reports/run/clock.h"
 #include "reports/run/pages.h"

@@ -1,6 +1,9 @@
 /* The findings of a design review: a table for its own report and for that of a run. */
 #include <string.h>
 
+#include "language/english/appendix.h"
+#include "language/english/common.h"
+#include "language/english/review.h"
 #include "reports/run/advice.h"
 #include "reports/run/review_summary.h"
 

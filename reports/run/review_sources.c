@@ -2,6 +2,7 @@
  * and the other facts beside it; a customer reads which vendor's page says it. */
 #include <string.h>
 
+#include "language/english/review.h"
 #include "reports/run/review.h"
 
 #define LEARN  "https://learn.microsoft.com/en-us/"

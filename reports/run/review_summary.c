@@ -1,9 +1,12 @@
 #include "reports/run/review_summary.h"
 
-#include "reports/language/numbers.h"
+#include "language/numbers.h"
 #include "reports/run/advice.h"
 
 #include <string.h>
+
+#include "language/english/first.h"
+#include "language/english/review.h"
 
 enum { NAMES_IN_SUMMARY = 3, NAMES_IN_TABLE = 40 };
 

@@ -1,5 +1,10 @@
 #include "reports/run/screen.h"
 
+#include "language/english/advice.h"
+#include "language/english/appendix.h"
+#include "language/english/first.h"
+#include "language/english/lead.h"
+#include "language/english/report.h"
 #include "reports/run/advice.h"
 #include "reports/run/lead/page.h"
 #include "reports/run/pages.h"

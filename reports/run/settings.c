@@ -3,7 +3,10 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "reports/language/distributions.h"
+#include "language/distributions.h"
+#include "language/english/appendix.h"
+#include "language/english/common.h"
+#include "language/english/pair.h"
 #include "sim/base/amounts.h"
 
 #define FILLED(story, text, ...) CS_FILLED((story)->arena, (story)->language, (text), __VA_ARGS__)

@@ -1,6 +1,10 @@
 /* How much of the answer is chance. */
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/first.h"
+#include "language/english/report.h"
+#include "language/english/timeline.h"
 #include "reports/run/spread.h"
 
 enum { MOST_ENDS = 3 };

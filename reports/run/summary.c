@@ -3,11 +3,17 @@
 
 #include <string.h>
 
+#include "language/english/appendix.h"
+#include "language/english/brief.h"
+#include "language/english/common.h"
+#include "language/english/first.h"
+#include "language/english/lead.h"
+#include "language/english/report.h"
+#include "language/outcome/risks.h"
 #include "outcome/delays.h"
 #include "outcome/index.h"
 #include "outcome/infrastructure.h"
 #include "outcome/lookup.h"
-#include "reports/language/outcome/risks.h"
 #include "reports/run/advice.h"
 #include "reports/run/lead/lead.h"
 #include "reports/run/summary_harms.h"
@@ -452,9 +458,9 @@ static void say_lead(struct cs_summary *summary)
     const struct cs_occasion *occasion = &summary->course.occasion;
     const struct cs_user_effects effects = cs_effects_say(summary);
     const char *quorum = cs_summary_quorum_text(summary);
-    /* Where no outage is known, and no situation either, the lost quorum is the news. */
+    /* A lost quorum leads only if users notice nothing, and no situation is known. */
     const bool is_news = quorum != nullptr && summary->services.lead == nullptr &&
-                         !effects.has_situation;
+                         !cs_summary_has_harm(summary) && !effects.has_situation;
     const char *tale = paragraph(report, cs_tale_say(summary, &effects), is_news ? nullptr : quorum,
                                  nullptr);
     summary->procedure = cs_advised_procedure(report);

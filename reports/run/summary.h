@@ -6,8 +6,8 @@
 #ifndef CS_DOCUMENT_SUMMARY_H
 #define CS_DOCUMENT_SUMMARY_H
 
+#include "language/outcome/pool.h"
 #include "outcome/harms.h"
-#include "reports/language/outcome/pool.h"
 #include "reports/run/lead/course.h"
 #include "reports/run/targets.h"
 #include "reports/story/cameras.h"

@@ -1,6 +1,11 @@
 /* The parts of a summary as blocks of a document: the same on a terminal and in reports. */
 #include <string.h>
 
+#include "language/english/brief.h"
+#include "language/english/common.h"
+#include "language/english/first.h"
+#include "language/english/lead.h"
+#include "language/english/report.h"
 #include "reports/run/pages.h"
 
 #define FILLED(document, text, ...)                                                                \

@@ -1,6 +1,10 @@
 /* See summary_harms.h. */
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/first.h"
+#include "language/english/infrastructure.h"
+#include "language/english/lead.h"
 #include "outcome/databases.h"
 #include "outcome/lookup.h"
 #include "reports/run/summary_harms.h"

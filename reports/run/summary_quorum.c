@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "language/english/lead.h"
 #include "outcome/index.h"
 #include "sim/base/map.h"
 

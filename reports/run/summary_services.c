@@ -1,6 +1,9 @@
 /* Which services were interrupted, in the order of their importance. */
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/first.h"
+#include "language/english/infrastructure.h"
 #include "outcome/delays.h"
 #include "outcome/importance.h"
 #include "outcome/partial.h"

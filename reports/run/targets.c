@@ -2,10 +2,14 @@
 
 #include <string.h>
 
+#include "language/english/brief.h"
+#include "language/english/common.h"
+#include "language/english/first.h"
+
 static bool is_of(const struct cs_record *expect, enum cs_target_kind kind)
 {
-    static const char *const forms[] = {
-        [CS_TARGET_OUTAGE] = "target-outage", [CS_TARGET_DATA] = "target-data-loss"};
+    static const char *const forms[] = {[CS_TARGET_OUTAGE] = "target-outage",
+                                        [CS_TARGET_DATA] = "target-data-loss"};
     return expect != nullptr && strcmp(expect->what, forms[kind]) == 0;
 }
 

@@ -1,6 +1,9 @@
 /* What a reader of the report cannot know: whose the marks of sources are, and a few words. */
 #include <string.h>
 
+#include "language/english/appendix.h"
+#include "language/english/pair.h"
+#include "language/english/report.h"
 #include "reports/run/clock.h"
 #include "reports/run/sources.h"
 

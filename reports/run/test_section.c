@@ -2,6 +2,9 @@
  */
 #include <string.h>
 
+#include "language/english/brief.h"
+#include "language/english/first.h"
+#include "language/english/report.h"
 #include "outcome/importance.h"
 #include "reports/run/clock.h"
 #include "reports/run/spread.h"

@@ -1,5 +1,7 @@
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/report.h"
 #include "reports/run/clock.h"
 
 static const enum cs_ink inks[CS_VERDICTS] = {

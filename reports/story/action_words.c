@@ -2,10 +2,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/english/infrastructure.h"
+#include "language/language.h"
+#include "language/outcome/pair.h"
 #include "outcome/index.h"
 #include "outcome/lookup.h"
-#include "reports/language/language.h"
-#include "reports/language/outcome/pair.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/story.h"
 
@@ -80,7 +81,7 @@ static void find_details(struct details *details, const char *what, const char *
     if (options == nullptr) {
         return;
     }
-    char(*texts)[128] = details->texts;
+    char (*texts)[128] = details->texts;
     struct cs_hole *holes = details->holes;
     if (find_node(options, "for ", texts[NODE]) || find_node(options, "from ", texts[NODE])) {
         holes[1].text = texts[NODE];

@@ -3,9 +3,11 @@
 
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/infrastructure.h"
+#include "language/numbers.h"
 #include "outcome/capacity.h"
 #include "outcome/lookup.h"
-#include "reports/language/numbers.h"
 #include "sim/base/map.h"
 
 #define FILLED(story, text, ...) CS_FILLED((story)->arena, (story)->language, (text), __VA_ARGS__)

@@ -1,11 +1,12 @@
 /* See capacity.h. */
 #include "reports/story/capacity.h"
 
+#include "language/english/infrastructure.h"
+#include "language/numbers.h"
 #include "outcome/cameras.h"
 #include "outcome/index.h"
 #include "outcome/lookup.h"
 #include "outcome/pool.h"
-#include "reports/language/numbers.h"
 #include "sim/base/amounts.h"
 
 #define SAY(text, ...)                                                                             \

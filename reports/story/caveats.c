@@ -1,10 +1,12 @@
 /* What "not affected" must not be read without: see cs_caveats_find. */
 #include <string.h>
 
+#include "language/english/infrastructure.h"
+#include "language/english/notices.h"
+#include "language/language.h"
 #include "outcome/index.h"
 #include "outcome/lookup.h"
 #include "outcome/partial.h"
-#include "reports/language/language.h"
 #include "reports/story/replicas.h"
 
 enum { MOST_CAVEATS = 5, ROLE_CLUSTER_AND_CLIENT = 3 };

@@ -3,10 +3,12 @@
 
 #include <string.h>
 
+#include "language/english/infrastructure.h"
+#include "language/english/report.h"
+#include "language/language.h"
+#include "language/outcome/pool.h"
 #include "outcome/index.h"
 #include "outcome/lookup.h"
-#include "reports/language/language.h"
-#include "reports/language/outcome/pool.h"
 #include "reports/story/infrastructure.h"
 
 #define FILLED(story, text, ...) CS_FILLED((story)->arena, (story)->language, (text), __VA_ARGS__)

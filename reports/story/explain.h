@@ -2,8 +2,8 @@
 #ifndef CS_EXPLAIN_H
 #define CS_EXPLAIN_H
 
+#include "language/paper.h"
 #include "oracle/verdict.h"
-#include "reports/language/paper.h"
 #include "reports/story/story.h"
 
 /* The record that `event` means: a seq ("118"), the last time that something came into a state

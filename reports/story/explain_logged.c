@@ -5,7 +5,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "reports/language/screen.h"
+#include "language/screen.h"
 #include "sim/base/date.h"
 #include "sim/base/json_writer.h"
 

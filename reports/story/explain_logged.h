@@ -4,7 +4,7 @@
 #ifndef CS_EXPLAIN_LOGGED_H
 #define CS_EXPLAIN_LOGGED_H
 
-#include "reports/language/paper.h"
+#include "language/paper.h"
 #include "reports/story/story.h"
 
 /* `decided` is as cs_explain_verdict has it. `details` is the command that shows all lines; NULL:

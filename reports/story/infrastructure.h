@@ -3,8 +3,8 @@
 #ifndef CS_STORY_INFRASTRUCTURE_H
 #define CS_STORY_INFRASTRUCTURE_H
 
+#include "language/language.h"
 #include "outcome/infrastructure.h"
-#include "reports/language/language.h"
 #include "reports/story/story.h"
 
 /* A reaction or consequence in words: "the hypervisor restarts N1 on HOST2". NULL: the record is

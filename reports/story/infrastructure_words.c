@@ -2,11 +2,15 @@
  * length does not grow with the design. */
 #include <string.h>
 
+#include "language/english/architectures.h"
+#include "language/english/common.h"
+#include "language/english/infrastructure.h"
+#include "language/english/records.h"
+#include "language/outcome/pair.h"
+#include "language/outcome/pool.h"
 #include "outcome/index.h"
 #include "outcome/lookup.h"
 #include "outcome/standbys.h"
-#include "reports/language/outcome/pair.h"
-#include "reports/language/outcome/pool.h"
 #include "reports/story/cameras.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/story.h"

@@ -1,8 +1,12 @@
 #include <string.h>
 
+#include "language/english/first.h"
+#include "language/english/lead.h"
+#include "language/english/records.h"
+#include "language/english/replicas.h"
+#include "language/language.h"
 #include "outcome/index.h"
 #include "outcome/lookup.h"
-#include "reports/language/language.h"
 #include "reports/story/replicas.h"
 #include "reports/story/story.h"
 #include "vocabulary/failure_types.h"

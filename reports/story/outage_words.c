@@ -1,8 +1,9 @@
 /* The cause of an outage, and a service without one, in words. */
 #include <string.h>
 
-#include "reports/language/language.h"
-#include "reports/language/outcome/blockers.h"
+#include "language/english/report.h"
+#include "language/language.h"
+#include "language/outcome/blockers.h"
 #include "reports/story/story.h"
 
 /* Whether the node of `record` is what `root` was done to. */

@@ -1,11 +1,13 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "language/english/infrastructure.h"
+#include "language/english/records.h"
+#include "language/language.h"
+#include "language/outcome/pair.h"
 #include "outcome/blockers.h"
 #include "outcome/index.h"
 #include "outcome/lookup.h"
-#include "reports/language/language.h"
-#include "reports/language/outcome/pair.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/story.h"
 

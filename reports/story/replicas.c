@@ -3,11 +3,13 @@
 
 #include <string.h>
 
+#include "language/english/pictures.h"
+#include "language/english/replicas.h"
+#include "language/language.h"
+#include "language/outcome/pool.h"
 #include "outcome/index.h"
 #include "outcome/lookup.h"
 #include "outcome/replicas.h"
-#include "reports/language/language.h"
-#include "reports/language/outcome/pool.h"
 #include "vocabulary/blockers.h"
 #include "vocabulary/verbs.h"
 

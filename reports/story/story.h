@@ -2,10 +2,10 @@
 #ifndef CS_STORY_H
 #define CS_STORY_H
 
+#include "language/outcome/story.h"
 #include "outcome/assumptions.h"
 #include "outcome/outages.h"
 #include "outcome/serving.h"
-#include "reports/language/outcome/story.h"
 
 /* What led to an outage that has a root, and what kept another node from taking over: "Cluster1
  * loses power while Cluster2 is paused". */

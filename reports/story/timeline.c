@@ -3,7 +3,8 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "reports/language/language.h"
+#include "language/english/records.h"
+#include "language/language.h"
 
 /* A line under construction. */
 struct draft {

@@ -2,7 +2,7 @@
 #ifndef CS_TIMELINE_H
 #define CS_TIMELINE_H
 
-#include "reports/language/paper.h"
+#include "language/paper.h"
 #include "reports/story/story.h"
 
 /* One line: a record, or several alike of one instant. */

@@ -2,8 +2,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "reports/language/language.h"
-#include "reports/language/outcome/pair.h"
+#include "language/english/common.h"
+#include "language/english/infrastructure.h"
+#include "language/english/pair.h"
+#include "language/english/records.h"
+#include "language/english/replicas.h"
+#include "language/language.h"
+#include "language/outcome/pair.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/story.h"
 

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "reports/language/language.h"
+#include "language/language.h"
 
 static int rank_of(enum cs_outcome outcome)
 {

@@ -2,8 +2,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "language/markup.h"
 #include "reports/formats/junit.h"
-#include "reports/language/markup.h"
 #include "reports/suite/suite.h"
 
 /* ---- JUnit XML ---- */

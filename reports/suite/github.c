@@ -1,6 +1,6 @@
 /* reports/suite/github.c: a test suite for GitHub Actions: annotations and the summary of the job.
  */
-#include "reports/language/markup.h"
+#include "language/markup.h"
 #include "reports/suite/findings.h"
 #include "reports/suite/suite.h"
 

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "reports/language/paper.h"
+#include "language/paper.h"
 
 struct cs_lines cs_lines_of(struct cs_arena *arena, const char *text, size_t length)
 {

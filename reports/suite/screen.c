@@ -1,9 +1,9 @@
 /* reports/suite/screen.c: the first screen of a test suite. */
 #include <string.h>
 
+#include "language/folders.h"
+#include "language/screen.h"
 #include "reports/document/document.h"
-#include "reports/language/folders.h"
-#include "reports/language/screen.h"
 #include "reports/suite/findings.h"
 #include "reports/suite/fold.h"
 

@@ -4,7 +4,7 @@
 #include <stdckdint.h>
 #include <string.h>
 
-#include "reports/language/screen.h"
+#include "language/screen.h"
 #include "reports/story/explain.h"
 #include "reports/suite/fold.h"
 

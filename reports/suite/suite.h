@@ -2,7 +2,7 @@
 #ifndef CS_REPORT_SUITE_H
 #define CS_REPORT_SUITE_H
 
-#include "reports/language/paper.h"
+#include "language/paper.h"
 #include "reports/story/story.h"
 
 enum cs_outcome {
@@ -104,7 +104,7 @@ struct cs_suite_case {
         const char *text;   /* what it asks for, as a clause, with the file of its design */
         const char *design; /* that file, if the target is the design's; else NULL */
         bool is_tested;
-    } * targets; /* only with --require-targets */
+    } *targets; /* only with --require-targets */
     size_t n_targets;
     enum cs_golden_state golden;
     const char *golden_file; /* NULL: not compared */

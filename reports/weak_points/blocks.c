@@ -2,9 +2,13 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "reports/language/folders.h"
-#include "reports/language/numbers.h"
-#include "reports/language/screen.h"
+#include "language/english/advice.h"
+#include "language/english/common.h"
+#include "language/english/first.h"
+#include "language/english/weak_points.h"
+#include "language/folders.h"
+#include "language/numbers.h"
+#include "language/screen.h"
 #include "reports/weak_points/layout.h"
 
 struct cs_weak_layout cs_weak_layout_new(const struct cs_weak_summary *summary,

@@ -3,7 +3,7 @@
 
 #include <math.h>
 
-#include "reports/language/numbers.h"
+#include "language/numbers.h"
 #include "reports/weak_points/layout.h"
 
 static const char *const names[] = {"number",         "list",          "title",

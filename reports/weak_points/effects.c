@@ -1,7 +1,10 @@
 /* What a row does to the subjects that matter, in words: a line for each, and one sentence. */
 #include <string.h>
 
-#include "reports/language/numbers.h"
+#include "language/english/common.h"
+#include "language/english/first.h"
+#include "language/english/weak_points.h"
+#include "language/numbers.h"
 #include "reports/weak_points/summary.h"
 
 static const char *say_length(const struct cs_weak_words *words, cs_time span, bool lasts,

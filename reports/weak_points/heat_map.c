@@ -2,7 +2,9 @@
  * are grouped by part, so that its size does not grow with the design. */
 #include <string.h>
 
-#include "reports/language/numbers.h"
+#include "language/english/diagram.h"
+#include "language/english/weak_points.h"
+#include "language/numbers.h"
 #include "reports/pictures/drawing.h"
 #include "reports/weak_points/layout.h"
 

@@ -3,8 +3,8 @@
 #include <inttypes.h>
 #include <math.h>
 
-#include "reports/language/numbers.h"
-#include "reports/language/tasks.h"
+#include "language/numbers.h"
+#include "language/tasks.h"
 #include "reports/weak_points/layout.h"
 #include "sim/base/json_writer.h"
 

@@ -2,7 +2,8 @@
  * one for each finding that is new, worse or better than in an earlier design. */
 #include "reports/formats/junit.h"
 
-#include "reports/language/markup.h"
+#include "language/english/weak_points.h"
+#include "language/markup.h"
 #include "reports/weak_points/layout.h"
 
 static const char *escaped(struct cs_arena *arena, const char *const *lines, size_t count)

@@ -2,6 +2,8 @@
  * The full report describes each finding, with the command that replays it. */
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/weak_points.h"
 #include "reports/weak_points/layout.h"
 
 /* ---- Page one ---- */

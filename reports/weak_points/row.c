@@ -2,9 +2,12 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "reports/language/numbers.h"
-#include "reports/language/shell.h"
-#include "reports/language/tasks.h"
+#include "language/english/campaigns.h"
+#include "language/english/common.h"
+#include "language/english/weak_points.h"
+#include "language/numbers.h"
+#include "language/shell.h"
+#include "language/tasks.h"
 #include "reports/weak_points/summary.h"
 
 enum { MOST_NAMES = 12, MOST_FAILURES = 8, FEW = 3 };

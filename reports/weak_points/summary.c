@@ -5,9 +5,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "reports/language/folders.h"
-#include "reports/language/numbers.h"
-#include "reports/language/split_words.h"
+#include "language/english/architectures.h"
+#include "language/english/common.h"
+#include "language/english/infrastructure.h"
+#include "language/english/weak_points.h"
+#include "language/folders.h"
+#include "language/numbers.h"
+#include "language/split_words.h"
 #include "reports/run/advice.h"
 
 /* The summary has three single failures and the first row of the other lists, and more while their

@@ -1,4 +1,8 @@
 /* Findings and their recommendations as tables. A terminal has fewer columns. */
+#include "language/english/assessment.h"
+#include "language/english/common.h"
+#include "language/english/front.h"
+#include "language/english/weak_points.h"
 #include "reports/weak_points/layout.h"
 
 enum column { NUMBER, TITLE, OUTAGE, PERIOD, DOWNTIME, COLUMNS };

@@ -1,4 +1,5 @@
 /* Weak points on a terminal: the first screen, one finding, and all of them. */
+#include "language/english/weak_points.h"
 #include "reports/weak_points/layout.h"
 
 static struct cs_weak_layout begin(const struct cs_paper *paper,

@@ -1,6 +1,8 @@
 /* The verdicts on outage limits by type of failure: in words, and as tables. */
-#include "reports/language/numbers.h"
-#include "reports/language/tasks.h"
+#include "language/english/common.h"
+#include "language/english/weak_points.h"
+#include "language/numbers.h"
+#include "language/tasks.h"
 #include "reports/weak_points/layout.h"
 
 enum { MOST_COLUMNS = 3 }; /* of subjects in one table */

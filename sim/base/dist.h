@@ -39,9 +39,7 @@ struct cs_dist {
 #define CS_DIST_IN_MS(name, first, second, third) CS_DIST_IN_MS_##name(first, second, third)
 
 #define CS_DIST_OF(name, first, second, third)                                                     \
-    {                                                                                              \
-        .family = CS_DIST_##name, .a = (first)*CS_MS, .b = (second)*CS_MS, .c = (third)*CS_MS      \
-    }
+    {.family = CS_DIST_##name, .a = (first) * CS_MS, .b = (second) * CS_MS, .c = (third) * CS_MS}
 #define CS_DIST_IN_MS_CONSTANT(...)   CS_DIST_OF(CONSTANT, __VA_ARGS__)
 #define CS_DIST_IN_MS_UNIFORM(...)    CS_DIST_OF(UNIFORM, __VA_ARGS__)
 #define CS_DIST_IN_MS_TRIANGULAR(...) CS_DIST_OF(TRIANGULAR, __VA_ARGS__)

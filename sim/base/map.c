@@ -24,7 +24,7 @@ struct cs_map {
 static void make_room(struct cs_map *map, size_t room)
 {
     map->slots = CS_NEW_ARRAY(map->arena, struct slot, room);
-    map->hints = CS_NEW_ARRAY(map->arena, uint16_t, HINTS_PER_SLOT * room);
+    map->hints = CS_NEW_ARRAY(map->arena, uint16_t, HINTS_PER_SLOT *room);
     map->room = room;
 }
 

@@ -264,9 +264,9 @@ static bool read_text(struct reader *r, enum key key, struct cs_record *record)
         }
         return true;
     }
-    const char **const fields[KEYS] = {
-        [SUBJECT] = &record->subject, [OBJECT] = &record->object, [FROM] = &record->from,
-        [TO] = &record->to,           [WHAT] = &record->what,     [RULE] = &record->rule};
+    const char **const fields[KEYS] = {[SUBJECT] = &record->subject, [OBJECT] = &record->object,
+                                       [FROM] = &record->from,       [TO] = &record->to,
+                                       [WHAT] = &record->what,       [RULE] = &record->rule};
     *fields[key] = cs_names_keep(r->trace->names, r->decoded.bytes, r->decoded.length);
     return true;
 }

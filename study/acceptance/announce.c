@@ -3,8 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/english/acceptance.h"
+#include "language/english/acceptance_tests.h"
+#include "language/numbers.h"
 #include "models/events.h"
-#include "reports/language/numbers.h"
 #include "study/acceptance/planner.h"
 
 /* ---- States and events ---- */

@@ -1,6 +1,7 @@
 /* The recommended changes in a plan: how each is confirmed, and which tests show that it works. */
 #include <string.h>
 
+#include "language/english/acceptance_tests.h"
 #include "models/sql/hosting.h"
 #include "study/acceptance/planner.h"
 #include "study/search/result.h"

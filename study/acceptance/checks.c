@@ -1,7 +1,10 @@
 /* What the tester checks before the plan and before each test. safety.c knows only the design, so
  * these commands show whether the cluster is what the design says. They change nothing, and need
  * only PowerShell 2.0 unless a version is asked for. */
-#include "reports/language/numbers.h"
+#include "language/english/acceptance.h"
+#include "language/english/acceptance_tests.h"
+#include "language/english/common.h"
+#include "language/numbers.h"
 #include "study/acceptance/planner.h"
 
 #define EVENTS_OF_ALL_NODES                                                                        \

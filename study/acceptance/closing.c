@@ -1,6 +1,8 @@
 /* What follows the last test: the cluster is as protected as before, or the plan says until when it
  * isn't, and what to do. Tests leave nothing behind but what counts towards a limit. */
-#include "reports/language/numbers.h"
+#include "language/english/acceptance.h"
+#include "language/english/acceptance_tests.h"
+#include "language/numbers.h"
 #include "study/acceptance/planner.h"
 
 /* What still counts towards the limit of a watch when the plan ends. */

@@ -1,5 +1,7 @@
 /* Applies each kind of test to the parts that the design has. A test is kept only if safety.c
  * knows that it is safe. rehearsal.c then leaves out what goes wrong in the simulation. */
+#include "language/english/acceptance.h"
+#include "language/english/acceptance_tests.h"
 #include "study/acceptance/planner.h"
 
 enum {

@@ -1,6 +1,7 @@
 /* An action in words and in PowerShell, from instructions.def. */
 #include <string.h>
 
+#include "language/english/acceptance_tests.h"
 #include "models/sql/hosting.h"
 #include "study/acceptance/planner.h"
 

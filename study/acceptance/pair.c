@@ -1,5 +1,6 @@
 /* Management Server Failover. Its tests stop the services in order, begin only while the nodes are
  * synchronized, and never force a node or separate the two. M… are the facts of pair-facts.md. */
+#include "language/english/acceptance_tests.h"
 #include "scenarios/src/check/peers.h"
 #include "study/acceptance/planner.h"
 

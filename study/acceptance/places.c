@@ -1,6 +1,8 @@
 /* Tests of a host, and of a room or site. They are orderly: all roles leave the nodes, and Windows
  * shuts those down. Storage, switches, the witness and other computers stay on, because their loss
  * can end something that holds data. */
+#include "language/english/acceptance.h"
+#include "language/english/acceptance_tests.h"
 #include "study/acceptance/planner.h"
 
 static bool has(cs_nodes nodes, int node)

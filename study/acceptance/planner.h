@@ -17,9 +17,9 @@
 #ifndef CS_STUDY_ACCEPTANCE_PLANNER_H
 #define CS_STUDY_ACCEPTANCE_PLANNER_H
 
+#include "language/language.h"
+#include "language/outcome/story.h"
 #include "models/design/design.h"
-#include "reports/language/language.h"
-#include "reports/language/outcome/story.h"
 #include "study/acceptance/plan.h"
 #include "study/acceptance/safe_tests.h"
 

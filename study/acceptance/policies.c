@@ -3,6 +3,7 @@
  */
 #include <inttypes.h>
 
+#include "language/english/acceptance.h"
 #include "study/acceptance/planner.h"
 
 /* ---- Resources ---- */

@@ -1,5 +1,6 @@
 /* Checks of the preparation for what the tests take from the design: votes, the roles of networks,
  * possible owners, affinity, failback, and services that can start. */
+#include "language/english/acceptance.h"
 #include "models/sql/hosting.h"
 #include "study/acceptance/planner.h"
 

@@ -1,7 +1,8 @@
 /* Recording in the tests: which recording servers and standbys a test stops, and what it announces
  * of the footage. */
+#include "language/english/acceptance_tests.h"
+#include "language/numbers.h"
 #include "models/design/protection.h"
-#include "reports/language/numbers.h"
 #include "study/acceptance/planner.h"
 
 /* ---- What a test stops ---- */

@@ -2,6 +2,7 @@
  * takes, what counts towards a limit, and whether data or quorum was at risk. */
 #include <string.h>
 
+#include "language/english/acceptance.h"
 #include "models/events.h"
 #include "study/acceptance/planner.h"
 #include "study/replications.h"

@@ -1,5 +1,7 @@
 /* Availability groups with replicas. Only SQL Server moves them, by a planned failover, which it
  * refuses if that would lose data. A… are the facts of availability-facts.md. */
+#include "language/english/acceptance.h"
+#include "language/english/acceptance_tests.h"
 #include "models/sql/hosting.h"
 #include "study/acceptance/planner.h"
 

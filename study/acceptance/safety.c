@@ -1,6 +1,8 @@
 /* Decides which tests are known to be safe. That the simulation shows no harm is no reason: it
  * lacks what the design leaves out or simplifies. So each list here names what is allowed, and
  * whatever it doesn't name is left alone. */
+#include "language/english/acceptance.h"
+#include "language/english/acceptance_tests.h"
 #include "models/sql/hosting.h"
 #include "study/acceptance/planner.h"
 

@@ -1,6 +1,7 @@
 /* Writes tests as the actions of a scenario, and what their tests announce as its expectations. */
 #include <string.h>
 
+#include "language/english/acceptance.h"
 #include "sim/base/json_writer.h"
 #include "study/acceptance/planner.h"
 #include "study/variant.h"

@@ -1,5 +1,6 @@
 /* The settings of availability groups and of a pair on which the plan relies. No safe test shows
  * some of them, so the preparation reads them, and the scenario expects them. */
+#include "language/english/acceptance_tests.h"
 #include "sim/base/json_writer.h"
 #include "study/acceptance/planner.h"
 

@@ -1,5 +1,7 @@
 /* What is online and what is switched off on the real cluster. The design lacks most of what is
  * off, and the group Available Storage. */
+#include "language/english/acceptance.h"
+#include "language/english/acceptance_tests.h"
 #include "study/acceptance/planner.h"
 
 #define TYPE "\"$($_.ResourceType)\""

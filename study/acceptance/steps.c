@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "language/english/acceptance_tests.h"
 #include "models/actions/hazards.h"
 #include "study/acceptance/planner.h"
 #include "study/faults/catalogue.h"
@@ -29,11 +30,8 @@ static const struct kind {
     enum cs_fixed_text title, purpose;
     struct step steps[2];
 } kinds[] = {
-#define STEP(verb, part, where, flags)                                                             \
-    {                                                                                              \
-        CS_V_##verb, CS_M_##part, CS_PT_##part, AT_##where, flags                                  \
-    }
-#define NO_STEP STEP(NONE, NOTHING, NOWHERE, 0)
+#define STEP(verb, part, where, flags) {CS_V_##verb, CS_M_##part, CS_PT_##part, AT_##where, flags}
+#define NO_STEP                        STEP(NONE, NOTHING, NOWHERE, 0)
 #define KIND(id, name, finder, reach, part, title, purpose, ...)                                   \
     {name, CS_REACH_##reach, part, title, purpose, {__VA_ARGS__}},
 #include "study/acceptance/kinds.def"

@@ -1,5 +1,6 @@
 /* Checks of what the cluster's cmdlets don't show: other software on the servers, and their paths
  * to the storage. */
+#include "language/english/acceptance_tests.h"
 #include "study/acceptance/planner.h"
 
 /* ---- Software ---- */

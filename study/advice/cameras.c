@@ -1,5 +1,7 @@
 /* Candidates about the cameras. */
-#include "reports/language/numbers.h"
+#include "language/english/guidance.h"
+#include "language/english/remedies.h"
+#include "language/numbers.h"
 #include "sim/base/amounts.h"
 #include "study/advice/finders.h"
 #include "study/advice/prices.h"

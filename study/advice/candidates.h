@@ -3,8 +3,8 @@
 #define CS_ADVICE_CANDIDATES_H
 
 #include "campaign/result.h"
-#include "reports/language/language.h"
-#include "reports/language/outcome/story.h"
+#include "language/language.h"
+#include "language/outcome/story.h"
 #include "scenarios/src/check/check.h"
 #include "scenarios/src/check/remedies.h"
 #include "scenarios/src/reader/source.h"

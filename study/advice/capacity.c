@@ -1,6 +1,7 @@
 /* Candidates that give standbys and links the capacity that the single failures need. */
 #include <math.h>
 
+#include "language/english/guidance.h"
 #include "sim/base/amounts.h"
 #include "study/advice/finders.h"
 #include "study/evaluation/failures/takeovers.h"

@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "language/english/remedies.h"
 #include "study/advice/finders.h"
 
 /* On which side of its default a value makes outages longer or more frequent. A value on the other

@@ -2,6 +2,7 @@
  * is reviewed: so a finding names only a change that removes it. */
 #include <string.h>
 
+#include "language/english/remedies.h"
 #include "study/advice/advice.h"
 #include "study/advice/prices.h"
 #include "study/advice/trials.h"

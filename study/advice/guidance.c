@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "language/english/guidance.h"
+#include "language/english/remedies.h"
 #include "models/actions/imitations.h"
 #include "models/sql/hosting.h"
 #include "outcome/delays.h"

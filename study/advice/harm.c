@@ -11,7 +11,7 @@ struct cs_harm_test {
     struct answer {
         const struct cs_side_effects *of; /* equal changes share them */
         bool is_harmful;
-    } * answers;
+    } *answers;
     size_t n_answers;
 };
 

@@ -1,6 +1,7 @@
 /* Candidates about mirrored storage, redundant switches and links, monitoring and fault domains.
  * Where a scenario lets the only array, switch, adapter or route fail, the first of the two fails
  * instead. */
+#include "language/english/remedies.h"
 #include "models/actions/hazards.h"
 #include "scenarios/src/check/peers.h"
 #include "study/advice/finders.h"

@@ -1,4 +1,7 @@
 /* Candidates that add machines, which are connected and equipped like their neighbours. */
+#include "language/english/architectures.h"
+#include "language/english/common.h"
+#include "language/english/remedies.h"
 #include "models/cluster/nodes.h"
 #include "models/sql/hosting.h"
 #include "study/advice/finders.h"

@@ -2,6 +2,8 @@
  * of its range. */
 #include <string.h>
 
+#include "language/english/advice.h"
+#include "language/english/remedies.h"
 #include "oracle/oracle.h"
 #include "outcome/assumptions.h"
 #include "study/advice/run.h"

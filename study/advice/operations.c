@@ -2,10 +2,11 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "language/english/remedies.h"
+#include "language/numbers.h"
+#include "language/tasks.h"
 #include "models/actions/hazards.h"
 #include "outcome/lookup.h"
-#include "reports/language/numbers.h"
-#include "reports/language/tasks.h"
 #include "study/advice/finders.h"
 #include "study/faults/faults.h"
 #include "study/faults/runbook.h"

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/english/remedies.h"
 #include "study/advice/finders.h"
 
 static const char *decimal(const struct cs_evidence *e, int64_t value)

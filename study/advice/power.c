@@ -1,4 +1,5 @@
 /* The candidate that gives servers backup power. */
+#include "language/english/guidance.h"
 #include "models/actions/hazards.h"
 #include "study/advice/finders.h"
 

@@ -2,7 +2,8 @@
 
 #include <string.h>
 
-#include "reports/language/numbers.h"
+#include "language/english/advice.h"
+#include "language/numbers.h"
 
 /* "architecture" alone is the price of a migration, and buys no server. */
 static bool is_price_of(const char *name, const char *id)

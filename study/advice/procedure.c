@@ -2,6 +2,7 @@
  * completes the work, although it takes longer than the ways that don't. */
 #include <stdlib.h>
 
+#include "language/english/appendix.h"
 #include "oracle/oracle.h"
 #include "study/advice/finders.h"
 #include "study/advice/run.h"

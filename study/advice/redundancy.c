@@ -2,9 +2,10 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "language/english/remedies.h"
+#include "language/numbers.h"
 #include "models/sql/data_places.h"
 #include "models/sql/hosting.h"
-#include "reports/language/numbers.h"
 #include "scenarios/src/check/peers.h"
 #include "study/advice/finders.h"
 

@@ -2,6 +2,7 @@
  * it: the node with the roles loses power, and the resource that it concerns crashes. */
 #include <string.h>
 
+#include "language/english/review.h"
 #include "models/actions/hazards.h"
 #include "models/sql/hosting.h"
 #include "study/advice/advice.h"

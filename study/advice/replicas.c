@@ -1,4 +1,5 @@
 /* Candidates that remove latent faults of availability groups. */
+#include "language/english/remedies.h"
 #include "models/sql/hosting.h"
 #include "study/advice/finders.h"
 

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/english/advice.h"
 #include "models/actions/hazards.h"
 #include "oracle/oracle.h"
 #include "outcome/delays.h"

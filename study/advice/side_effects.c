@@ -6,8 +6,10 @@
 #include <string.h>
 
 #include "campaign/measure.h"
-#include "reports/language/language.h"
-#include "reports/language/numbers.h"
+#include "language/english/advice.h"
+#include "language/english/common.h"
+#include "language/language.h"
+#include "language/numbers.h"
 #include "study/advice/candidates.h"
 #include "study/evaluation/causes.h"
 #include "study/evaluation/failures/classes.h"

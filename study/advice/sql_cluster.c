@@ -1,6 +1,7 @@
 /* The candidate that turns a SQL Server outside the cluster into a failover cluster instance. */
 #include <string.h>
 
+#include "language/english/guidance.h"
 #include "models/actions/hazards.h"
 #include "models/sql/hosting.h"
 #include "study/advice/finders.h"

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "campaign/measure.h"
+#include "language/english/remedies.h"
 #include "models/actions/hazards.h"
 #include "models/design/protection.h"
 #include "scenarios/src/check/checking.h"

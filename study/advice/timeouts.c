@@ -2,9 +2,10 @@
  * pause of a node or network. The failures are those of the run, or else those of the design. */
 #include <inttypes.h>
 
+#include "language/english/remedies.h"
+#include "language/numbers.h"
 #include "models/actions/restores.h"
 #include "outcome/index.h"
-#include "reports/language/numbers.h"
 #include "scenarios/src/reader/design/unused.h"
 #include "study/advice/finders.h"
 

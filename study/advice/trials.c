@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/english/advice.h"
 #include "scenarios/src/reader/design/costs.h"
 #include "study/advice/prices.h"
 

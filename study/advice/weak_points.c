@@ -2,6 +2,8 @@
  * candidates. Each changed design is made once, and replays the rows without a trace. */
 #include <string.h>
 
+#include "language/english/advice.h"
+#include "language/english/guidance.h"
 #include "models/actions/restores.h"
 #include "study/advice/advice.h"
 #include "study/advice/finders.h"

@@ -1,7 +1,12 @@
 /* The texts of a recommendation: its title, effect and option. */
 #include <string.h>
 
-#include "reports/language/shell.h"
+#include "language/english/advice.h"
+#include "language/english/architectures.h"
+#include "language/english/common.h"
+#include "language/english/guidance.h"
+#include "language/english/remedies.h"
+#include "language/shell.h"
 #include "scenarios/src/reader/override.h"
 #include "study/advice/prices.h"
 #include "vocabulary/software.h"

@@ -3,7 +3,8 @@
 #include <math.h>
 
 #include "campaign/verdicts.h"
-#include "reports/language/numbers.h"
+#include "language/english/advice.h"
+#include "language/numbers.h"
 #include "study/advice/advice.h"
 #include "study/advice/finders.h"
 #include "study/advice/prices.h"

@@ -2,7 +2,8 @@
  */
 #include "study/architectures/candidates.h"
 
-#include "reports/language/folders.h"
+#include "language/english/architectures.h"
+#include "language/folders.h"
 #include "study/architectures/build/outages.h"
 #include "study/architectures/choice.h"
 #include "study/search/main_tests.h"

@@ -4,7 +4,7 @@
 #ifndef CS_STUDY_ARCHITECTURES_RESULT_H
 #define CS_STUDY_ARCHITECTURES_RESULT_H
 
-#include "reports/language/language.h"
+#include "language/language.h"
 #include "study/search/result.h"
 
 /* Above so many cameras, Milestone advises SQL Server Standard or Enterprise (Advanced VMS 2014

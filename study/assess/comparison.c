@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "language/english/architectures.h"
 #include "models/actions/hazards.h"
 #include "study/advice/candidates.h"
 #include "study/architectures/build/outages.h"

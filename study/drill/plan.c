@@ -1,8 +1,9 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "language/english/acceptance.h"
+#include "language/numbers.h"
 #include "oracle/polled/judge.h"
-#include "reports/language/numbers.h"
 #include "study/drill/measure.h"
 #include "study/drill/planning.h"
 #include "study/variant.h"

@@ -1,7 +1,7 @@
 /* Lists the limits of a design, and words them. */
 #include "study/evaluation/target_limits.h"
 
-#include "reports/language/numbers.h"
+#include "language/numbers.h"
 #include "study/evaluation/failures/classes.h"
 
 constexpr int MILLION = 1000000;

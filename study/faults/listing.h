@@ -2,8 +2,8 @@
 #ifndef CS_STUDY_FAULTS_LISTING_H
 #define CS_STUDY_FAULTS_LISTING_H
 
+#include "language/outcome/story.h"
 #include "models/actions/hazards.h"
-#include "reports/language/outcome/story.h"
 #include "study/faults/faults.h"
 
 struct cs_listing {
@@ -16,7 +16,7 @@ struct cs_listing {
     struct cs_installed {
         const struct cs_component *first; /* NULL: it has no component */
         bool has_configurator;
-    } * on_computer;
+    } *on_computer;
     cs_nodes with_configurator;
 };
 

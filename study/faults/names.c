@@ -3,8 +3,9 @@
 
 #include <string.h>
 
+#include "language/english/findings.h"
+#include "language/language.h"
 #include "models/actions/hazards.h"
-#include "reports/language/language.h"
 #include "vocabulary/software.h"
 
 static const char *with_initial(struct cs_arena *arena, const char *text, bool is_capital)

@@ -2,7 +2,8 @@
  */
 #include "study/faults/unrated.h"
 
-#include "reports/language/language.h"
+#include "language/english/findings.h"
+#include "language/language.h"
 #include "study/faults/catalogue.h"
 #include "study/faults/left_out.h"
 

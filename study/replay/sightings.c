@@ -1,7 +1,7 @@
 /* study/replay/sightings.c: the milestones in the trace of a run. */
 #include <string.h>
 
-#include "reports/language/outcome/story.h"
+#include "language/outcome/story.h"
 #include "study/replay/staging.h"
 
 enum { MOST_SIGHTINGS = 4 * CS_COURSE_MOST_MILESTONES };

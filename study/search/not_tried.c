@@ -1,6 +1,8 @@
 /* The remedies that other commands name for a design, and that the search lacks. */
 #include <string.h>
 
+#include "language/english/advice.h"
+#include "language/english/guidance.h"
 #include "study/search/recipes.h"
 
 struct lacking {

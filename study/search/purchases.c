@@ -1,6 +1,7 @@
 /* Counts the equipment of a design, and prices the items that another design lacks. */
 #include "study/search/purchases.h"
 
+#include "language/english/architectures.h"
 #include "models/sql/hosting.h"
 #include "scenarios/src/reader/design/costs.h"
 #include "study/advice/finders.h"

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/english/advice.h"
 #include "scenarios/src/reader/design/costs.h"
 #include "scenarios/src/reader/override.h"
 #include "sim/base/spelling.h"

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "reports/language/folders.h"
+#include "language/folders.h"
 #include "scenarios/src/reader/override.h"
 #include "scenarios/src/reader/save.h"
 #include "study/faults/counterparts.h"

@@ -3,8 +3,11 @@
 
 #include <string.h>
 
+#include "language/english/advice.h"
+#include "language/english/findings.h"
+#include "language/english/weak_points.h"
+#include "language/numbers.h"
 #include "models/design/design.h"
-#include "reports/language/numbers.h"
 #include "study/advice/trials.h"
 #include "study/evaluation/failures/unstored.h"
 #include "study/evaluation/verdicts.h"

@@ -4,7 +4,7 @@
 #define CS_STUDY_WEAK_POINTS_RESULT_H
 
 #include "campaign/result.h"
-#include "reports/language/outcome/story.h"
+#include "language/outcome/story.h"
 #include "vocabulary/failure_types.h"
 #include "vocabulary/runbook.h"
 
@@ -64,7 +64,7 @@ struct cs_placement {
     const struct cs_role_owner {
         const char *role, *node;
         bool fails_back; /* to that node */
-    } * moved;           /* the roles that are not where the design has them */
+    } *moved;            /* the roles that are not where the design has them */
     size_t count;
     const char *array;          /* of a mirror, which serves in place of its first; NULL: none */
     bool is_pair_swapped;       /* the secondary of a mirrored pair leads */

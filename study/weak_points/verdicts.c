@@ -1,7 +1,8 @@
 /* Selects the verdicts that single failures decide, and names the limits that they don't. */
 #include <string.h>
 
-#include "reports/language/language.h"
+#include "language/english/findings.h"
+#include "language/language.h"
 #include "study/evaluation/failures/data_at_risk.h"
 #include "study/evaluation/verdicts.h"
 #include "study/weak_points/search.h"

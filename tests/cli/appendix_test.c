@@ -31,9 +31,8 @@ Test(appendix, its_sections_can_be_chosen_by_the_titles_of_earlier_releases)
         0,
         "Test and result\nOutages by component\nSequence of events\nAssumptions\nWindows events\n"
         "Sources and terms\n");
-    expect_is(RESTART
-              "--full --without 'Assumed values' --report r.md >o; grep -c '^## Assumptions$' r.md",
-              1, "0\n");
+    expect_lacks(RESTART "--full --without 'Assumed values' --report r.md >o; cat r.md", 0,
+                 "\n## Timeline\n", "\n## Assumptions\n");
 }
 
 Test(appendix, only_the_full_one_has_the_names_of_traces)

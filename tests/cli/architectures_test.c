@@ -116,21 +116,19 @@ Test(architectures, a_prohibition_covers_what_the_draft_has_not_bought_yet)
 
 Test(architectures, a_plan_keeps_only_the_redundancy_that_its_targets_need)
 {
-    expect_is(
-        "@ init design d.json --template xprotect --mirror --target 'Log in=99.958%' >o; " COMPARE
-            LEAN
-        "--json | jq -c '.architectures | [.choice, (.ways[] | select(.present) | .price)]'",
-        0, "[\"cluster\",\"32\"]\n");
+    expect_is("@ init design d.json --template xprotect --mirror --target 'Log in=99.958%' "
+              ">o; " COMPARE LEAN
+              "--json | jq -c '.architectures | [.choice, (.ways[] | select(.present) | .price)]'",
+              0, "[\"cluster\",\"32\"]\n");
     expect_has(ASSESS LEAN "--width 900", 0, "omits parts of your plan");
 }
 
 Test(architectures, a_rate_of_other_computers_spares_the_servers_of_a_virtual_draft)
 {
-    expect_is(
-        "@ init design d.json --template xprotect --nodes S --hosts 2 --hypervisor-ha >o; " COMPARE
-            TWO_WAYS "--set Failures.ComputerHardware.Repair=30d " TIMES
-        ".downtimeYear_us < 6 * 3600e6] | unique'",
-        0, "[true]\n");
+    expect_is("@ init design d.json --template xprotect --nodes S --hosts 2 --hypervisor-ha "
+              ">o; " COMPARE TWO_WAYS "--set Failures.ComputerHardware.Repair=30d " TIMES
+              ".downtimeYear_us < 6 * 3600e6] | unique'",
+              0, "[true]\n");
 }
 
 Test(architectures, the_migration_has_a_price)

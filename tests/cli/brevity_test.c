@@ -146,7 +146,7 @@ Test(brevity, the_core_group_is_left_out_where_a_role_has_the_same_story)
     expect_status("@ init design d.json --template sql", 0);
     expect_has("@ run d.json --fault FailStorage --width 900 | tee o", 0,
                "Role SQL Server remains Failed");
-    expect_is("grep -c 'Cluster Group' o", 1, "0\n");
+    expect_lacks("cat o", 0, "Role SQL Server", "Cluster Group");
     expect_has("@ run d.json --fault 'FailDisk Witness' --width 900", 0,
                "Role Cluster Group remains Failed");
 }

@@ -1,7 +1,7 @@
 #include <criterion/criterion.h>
 
+#include "language/language.h"
 #include "models/design/design.h"
-#include "reports/language/language.h"
 
 /* Whoever adds a verb says in every language what it does, whatever details a trace gives. */
 Test(deeds, every_verb_has_words)

@@ -178,9 +178,9 @@ Test(first_reading, a_comparison_says_how_often_an_uncertain_target_is_met)
 
 Test(first_reading, a_document_without_xprotect_does_not_cite_its_guide)
 {
-    expect_is(INIT("--template sql --nodes A,B") "@ run d.json --fault 'PowerLoss A' --runs 1 "
-                                                 "--report r.md >o; grep -c Milestone r.md",
-              1, "0\n");
+    expect_lacks(INIT("--template sql --nodes A,B") "@ run d.json --fault 'PowerLoss A' --runs 1 "
+                                                    "--report r.md >o; cat r.md",
+                 0, "A loses power", "Milestone");
 }
 
 Test(first_reading, a_rate_for_only_some_architectures_has_a_warning)

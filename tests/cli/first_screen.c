@@ -3,7 +3,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "reports/language/paper.h"
+#include "language/paper.h"
 
 void expect_first_screen(const char *out, int names_are_ascii, const char *what)
 {

@@ -201,7 +201,7 @@ Test(first_suite, long_names_are_shown_in_full)
                "'*more2' >one"));
     expect_has("tr -d ' \\n' <six", 0,
                "failedall/long_name_1_long_name_2_long_name_3_long_name_4_long_name_5_more5");
-    expect_is("grep -c '[.][.][.]' six", 1, "0\n");
+    expect_lacks("cat six", 0, "long_name_1", "...");
     expect_has("cat six", 0, "\n  and 1 more (--details lists all)\n");
     measure_one("cat one",
                 "\n  failed     all/long_name_1_long_name_2_long_name_3_long_name_4_long_"

@@ -7,10 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/names.h"
 #include "oracle/oracle.h"
 #include "reports/campaigns/files.h"
 #include "reports/formats/format.h"
-#include "reports/language/names.h"
 #include "reports/run/clock.h"
 #include "reports/run/sources.h"
 #include "reports/run/summary.h"
@@ -77,7 +77,9 @@ static const struct cs_language *marked_language(struct cs_arena *arena)
     language->actions = marked_actions;
     language->reasons = marked_reasons;
     for (int i = 0; i < CS_FIXED_TEXTS; i++) {
-        language->texts[i] = marked(arena, english->texts[i]);
+        if (english->texts[i] != nullptr) {
+            language->texts[i] = marked(arena, english->texts[i]);
+        }
     }
     for (size_t i = 0; i < actions; i++) {
         marked_actions[i].verb = english->actions[i].verb;

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/outcome/risks.h"
 #include "outcome/delays.h"
-#include "reports/language/outcome/risks.h"
 #include "reports/story/story.h"
 #include "tests/cli/support.h"
 #include "tests/cli/templates.h"

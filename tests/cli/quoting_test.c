@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "cli/paths.h"
-#include "reports/language/folders.h"
-#include "reports/language/shell.h"
+#include "language/folders.h"
+#include "language/shell.h"
 #include "tests/cli/support.h"
 
 static const struct {

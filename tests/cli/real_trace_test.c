@@ -89,6 +89,16 @@ Test(real_trace, a_lost_quorum_is_on_the_first_screen_of_a_run_too)
                "Quorum is lost on Cluster2. No role is interrupted.");
 }
 
+Test(real_trace, lost_video_comes_before_a_lost_quorum)
+{
+    expect_has(
+        "@ init design d.json --template xprotect --rooms 2 --recording-servers 2 "
+        "--control-room 'Room A' >o; jq -n '{design: \"d.json\", until: \"2h\", actions: "
+        "[{at: \"10m\", do: \"CutLink\", domain: \"Room A\", toDomain: \"Room B\"}]}' >s.json; "
+        "@ run s.json --runs 1 --json | jq -r .summary.headline",
+        0, "Video from 1 of 2 servers");
+}
+
 Test(real_trace, a_lost_quorum_in_the_middle_of_a_long_story_is_not_omitted)
 {
     expect_has(

@@ -150,7 +150,7 @@ Test(report, every_one_says_when_and_by_which_version_it_was_made)
                0, "Date");
     expect_has("@ report a.jsonl -o x.md --date 'on a Friday' && grep ^Date x.md", 0,
                "Date: on a Friday");
-    expect_is("@ report a.jsonl -o x.md --date '' && grep -c ^Date x.md", 1, "0\n");
+    expect_lacks("@ report a.jsonl -o x.md --date '' && cat x.md", 0, "loses power", "\nDate");
     expect_says("SOURCE_DATE_EPOCH=soon @ report a.jsonl -o y.md", 2,
                 "SOURCE_DATE_EPOCH: expected seconds since 1970, such as 1767225600");
 }

@@ -34,6 +34,17 @@ static void remove_folder(void)
     "[ -n \"$_out\" ] || return 4; printf '%s\\n' \"$_out\"; return $_status;; "                   \
     "*) command jq \"$@\";; esac; }; "
 
+/* "grep -c" finds nothing in an empty input, whatever the program should have written. */
+#define STRICT_GREP                                                                                \
+    "_has_files() { _found=1; for _it; do if [ -f \"$_it\" ]; then _found=0; "                     \
+    "[ -s \"$_it\" ] || { echo \"grep -c: $_it is empty\"; exit 2; }; fi; done; return $_found; "  \
+    "}; "                                                                                          \
+    "_count() ( if _has_files \"$@\"; then command grep \"$@\"; exit; fi; _it=$(head -c 1; echo "  \
+    ".); "                                                                                         \
+    "[ \"$_it\" != . ] || { echo 'grep -c: the input is empty'; exit 2; }; "                       \
+    "{ printf %s \"${_it%.}\"; cat; } | command grep \"$@\" ); "                                   \
+    "grep() { case $1 in -c* | -[a-z]c*) _count \"$@\";; *) command grep \"$@\";; esac; }; "
+
 static bool is_crash(int result)
 {
     const int signal = WIFSIGNALED(result) ? WTERMSIG(result) : 0;
@@ -94,8 +105,9 @@ struct outcome *shell_with(const char *program, const char *command)
         }
     }
     /* A second shell has the library. With "exit", it outlives the last command and records it. */
-    cr_assert_eq(setenv("CS_COMMAND", formatted("%s{ %s; }; exit $?", STRICT_JQ, line.bytes), 1),
-                 0);
+    cr_assert_eq(
+        setenv("CS_COMMAND", formatted("%s{ %s; }; exit $?", STRICT_JQ STRICT_GREP, line.bytes), 1),
+        0);
     cs_text_free(&line);
     const int result = system(
         formatted("cd %s && : >$PWD.watch && CS_WATCH_LOG=$PWD.watch CS_WATCH_PROGRAM='%s' "
@@ -123,7 +135,7 @@ const char *formatted(const char *format, ...)
     static struct kept {
         struct kept *before;
         char text[];
-    } * last;
+    } *last;
     va_list values;
     va_start(values, format);
     const size_t size = (size_t)vsnprintf(nullptr, 0, format, values) + 1;

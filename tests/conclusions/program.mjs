@@ -37,6 +37,9 @@ export class CommandError extends Error {
     }
 }
 
+/** The phrases that were found in the program. @type {Set<string>} */
+const PRINTABLE = new Set();
+
 export class Program {
     /** @type {Map<string, {args: string[], command: string, text: string, exitStatus: number}>} */
     #outputs = new Map();
@@ -94,6 +97,22 @@ export class Program {
         const result = { cases: parts.slice(0, -1), ...parts.at(-1), command, exitStatus };
         this.doctor?.(result);
         return result;
+    }
+
+    /**
+     * Whether the text has one of the phrases. Throws an Error if the program can't print one of them
+     * any more, because the check would then pass without looking.
+     * @param {string} text
+     * @param {...string} phrases each is a part of one text of the program, without placeholders
+     */
+    says(text, ...phrases) {
+        for (const phrase of phrases.filter(one => !PRINTABLE.has(one))) {
+            if (!readFileSync(this.path).includes(phrase)) {
+                throw new Error(`The program no longer says "${phrase}". Update the check.`);
+            }
+            PRINTABLE.add(phrase);
+        }
+        return phrases.some(phrase => text.includes(phrase));
     }
 
     /** Each result that `json` has given so far. */

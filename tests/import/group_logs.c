@@ -10,7 +10,7 @@
 enum { EPISODES = 24, MOST_RECORDS = 16 * EPISODES, STATE_CHANGED = 19406, BANNER = 17069 };
 
 #define UTC(month, date, hour)                                                                     \
-    (cs_day_number((struct cs_day){2026, month, date}) * CS_DAY + (hour)*CS_HOUR)
+    (cs_day_number((struct cs_day){2026, month, date}) * CS_DAY + (hour) * CS_HOUR)
 
 /* Minutes ahead of UTC in 2026, by the published dates: Berlin, New York, Sydney and Lagos. */
 static int offset_in(int zone, cs_instant at)

@@ -532,7 +532,7 @@ static size_t worst_of(const char *rows)
 }
 
 #define ORDERED(from, until)                                                                       \
-#from " A move-requested R >B; " #from " A role-state R Online>Pending; " #from                \
+    #from " A move-requested R >B; " #from " A role-state R Online>Pending; " #from                \
           " B role-moved R A>B; " #from " B role-starting R; " #until " B role-online R;"
 
 Test(incidents, the_worst_is_the_one_that_harms_users_most)

@@ -64,10 +64,8 @@ Test(fault_domains, machines_follow_the_power_of_all_domains_around_them)
          "100 FailDomain A, PowerLoss " name "<A; 300 RepairDomain A"},                            \
         {name " is about to be", changes, "100 Stop-Computer " member ", " FAIL ", " REPAIR,       \
          "100 FailDomain A, PowerLoss " name "<A; 300 RepairDomain A"},                            \
-    {                                                                                              \
-        name " is being restarted", changes, "95 Restart-Computer " member ", " FAIL ", " REPAIR,  \
-            "100 FailDomain A, PowerLoss " name "<A; 300 RepairDomain A, PowerOn " name "<A"       \
-    }
+        {name " is being restarted", changes, "95 Restart-Computer " member ", " FAIL ", " REPAIR, \
+         "100 FailDomain A, PowerLoss " name "<A; 300 RepairDomain A, PowerOn " name "<A"}
 
 Test(fault_domains, a_machine_returns_when_its_own_fault_and_that_of_its_room_are_over)
 {

@@ -1,10 +1,7 @@
 /* Tales for the rules of oracle/rules/defects.c, as in claims.h. */
 #include "tests/oracle/claims.h"
 
-#define TWO                                                                                        \
-    {                                                                                              \
-        2, true, "2019", nullptr                                                                   \
-    }
+#define TWO                        {2, true, "2019", nullptr}
 #define NOTHING(t)                 t " note cluster/C~~~~x\n"
 #define STATE(t, who, from, to)    t " state " who "~~" from "~" to "~x\n"
 #define SVC                        "resource/Svc"

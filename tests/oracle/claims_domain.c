@@ -1,14 +1,8 @@
 /* tests/oracle/claims_domain.c: Active Directory, DNS and addresses. */
 #include "tests/oracle/claims.h"
 
-#define TWO                                                                                        \
-    {                                                                                              \
-        2, true, "2019", nullptr                                                                   \
-    }
-#define OLD                                                                                        \
-    {                                                                                              \
-        2, true, "2008 R2", nullptr                                                                \
-    }
+#define TWO {2, true, "2019", nullptr}
+#define OLD {2, true, "2008 R2", nullptr}
 #define DC(state)                                                                                  \
     "0 declare computer/Dc~cluster/C~~~computer\n0 set "                                           \
     "computer/Dc~~~true~DomainController~~given\n"                                                 \

@@ -2,10 +2,7 @@
  * in claims.h. */
 #include "tests/oracle/claims.h"
 
-#define TWO                                                                                        \
-    {                                                                                              \
-        2, true, "2019", nullptr                                                                   \
-    }
+#define TWO                         {2, true, "2019", nullptr}
 #define NOTHING(t)                  t " note cluster/C~~~~x\n"
 #define PLACE(name, type, in)       "0 declare domain/" name "~" in "~~~" type "\n"
 #define IN(t, who, domain)          t " link " who "~domain/" domain "~~~in\n"

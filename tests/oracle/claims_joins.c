@@ -1,10 +1,7 @@
 /* tests/oracle/claims_joins.c: nodes outside the cluster, evictions, and the preferred site. */
 #include "tests/oracle/claims.h"
 
-#define NODES(count, witness)                                                                      \
-    {                                                                                              \
-        count, witness, "2019", nullptr                                                            \
-    }
+#define NODES(count, witness) {count, witness, "2019", nullptr}
 #define N3_LEAVES                                                                                  \
     "10 state service/N3~~Running~Stopped~x\n10 view view/1~~N1, N2, N3~N1, N2~leave~2\n"          \
     "10 state node/N3~~Up~Down~x\n"

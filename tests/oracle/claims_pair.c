@@ -2,10 +2,7 @@
 #include "tests/oracle/claims.h"
 #include "tests/oracle/pair_tale.h"
 
-#define TWO                                                                                        \
-    {                                                                                              \
-        2, true, "2019", nullptr                                                                   \
-    }
+#define TWO {2, true, "2019", nullptr}
 
 /* clang-format off */
 #define ACTS(t, n, verb, options) t " action action/a" t "~pair-node/" n "~~" options "~" verb \

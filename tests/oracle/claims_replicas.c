@@ -2,10 +2,7 @@
  * on N1 and N2 are synchronous and automatic, and N1 has the primary. */
 #include "tests/oracle/claims.h"
 
-#define TWO                                                                                        \
-    {                                                                                              \
-        2, true, "2019", nullptr                                                                   \
-    }
+#define TWO {2, true, "2019", nullptr}
 
 #define REPLICA(n, role)                                                                           \
     "0 declare engine/N" n "~node/N" n "~~~engine\n"                                               \

@@ -1,14 +1,8 @@
 /* Tales for the rules of oracle/rules/storage.c, as in claims.h. */
 #include "tests/oracle/claims.h"
 
-#define TWO                                                                                        \
-    {                                                                                              \
-        2, true, "2019", nullptr                                                                   \
-    }
-#define BARE                                                                                       \
-    {                                                                                              \
-        2, false, "2019", nullptr                                                                  \
-    }
+#define TWO        {2, true, "2019", nullptr}
+#define BARE       {2, false, "2019", nullptr}
 #define NOTHING(t) t " note cluster/C~~~~x\n"
 /* The storage has two controllers on one network. */
 #define CONTROLLERS(mpio)                                                                          \

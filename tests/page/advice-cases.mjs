@@ -188,8 +188,8 @@ export const KINDS = [...new Set([...readFileSync('study/advice/advice.def', 'ut
 
 // What the titles of a kind look like.
 export function titleOf(kind) {
-    const texts = ['advice', 'architectures']
-        .map(part => readFileSync(`reports/language/english_${part}.def`, 'utf8')).join('');
+    const texts = ['remedies', 'guidance', 'architectures']
+        .map(part => readFileSync(`language/english/${part}.def`, 'utf8')).join('');
     const name = kind === 'STANDBY' ? 'FURTHER_STANDBY' : kind; // the design of its case has one
     const [, title] = new RegExp(`^TEXT\\(ADVICE_${name}, "(.*)"\\)`, 'm').exec(texts);
     return new RegExp(`^${title.replaceAll(/[().]/g, '\\$&').replaceAll(/\{[~^]*\w+\}/g, '.+')}(, .+)?$`);

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/english/report.h"
 #include "outcome/index.h"
 #include "reports/formats/csv.h"
 #include "reports/formats/format.h"
@@ -20,11 +21,12 @@ static void index_again(const struct cs_report *report)
 
 Test(document, every_language_has_every_text)
 {
+    const struct cs_language *english = cs_language_find("en");
     for (size_t i = 0; cs_languages[i] != nullptr; i++) {
         for (int text = 0; text < CS_FIXED_TEXTS; text++) {
             const char *words = cs_languages[i]->texts[text];
-            cr_expect(words != nullptr && words[0] != '\0', "%s lacks text %d",
-                      cs_languages[i]->code, text);
+            cr_expect(english->texts[text] == nullptr || (words != nullptr && words[0] != '\0'),
+                      "%s lacks text %d", cs_languages[i]->code, text);
         }
     }
     cr_expect(cs_language_find("xx") == nullptr);
@@ -67,7 +69,8 @@ Test(document, holes_are_the_same_in_every_language)
     for (size_t i = 0; cs_languages[i] != nullptr; i++) {
         const struct cs_language *language = cs_languages[i];
         for (int text = 0; text < CS_FIXED_TEXTS; text++) {
-            cr_expect(has_same_holes(english->texts[text], language->texts[text]),
+            cr_expect(english->texts[text] == nullptr ||
+                          has_same_holes(english->texts[text], language->texts[text]),
                       "%s, text %d: %s", language->code, text, language->texts[text]);
         }
         for (const struct cs_told_action_text *action = english->actions; action->text != nullptr;

@@ -6,10 +6,15 @@
 #include "tests/reports/records.h"
 
 #define LOGS(at, because, id, of, event)                                                           \
-    {                                                                                              \
-        .t_us = (at), .cause = (because), .kind = CS_KIND_EVENT, .subject = (id), .object = (of),  \
-        .from = "System error", .what = "t", .value = (event), .has_value = true                   \
-    }
+    {.t_us = (at),                                                                                 \
+     .cause = (because),                                                                           \
+     .kind = CS_KIND_EVENT,                                                                        \
+     .subject = (id),                                                                              \
+     .object = (of),                                                                               \
+     .from = "System error",                                                                       \
+     .what = "t",                                                                                  \
+     .value = (event),                                                                             \
+     .has_value = true}
 
 Test(happened, a_node_that_cannot_form_a_cluster_says_what_it_waits_for)
 {

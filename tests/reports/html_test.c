@@ -4,9 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/english/report.h"
+#include "language/markup.h"
 #include "reports/formats/format.h"
 #include "reports/formats/html/parts.h"
-#include "reports/language/markup.h"
 #include "reports/pictures/flags.h"
 #include "reports/run/report.h"
 #include "tests/reports/made.h"

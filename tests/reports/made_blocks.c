@@ -1,4 +1,7 @@
 #include "tests/reports/made_blocks.h"
+#include "language/english/common.h"
+#include "language/english/first.h"
+#include "language/english/report.h"
 #include "reports/run/report.h"
 
 static void add(struct cs_document *document, const char *text, enum cs_ink ink)

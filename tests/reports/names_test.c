@@ -1,7 +1,7 @@
 /* Names and counts in the holes of texts. */
 #include <criterion/criterion.h>
 
-#include "reports/language/language.h"
+#include "language/language.h"
 
 static void expect_filled(const char *text, const char *name, const char *expected)
 {

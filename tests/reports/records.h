@@ -5,77 +5,95 @@
 #include "reports/document/document.h"
 
 #define BEGIN()                                                                                    \
-    {                                                                                              \
-        .kind = CS_KIND_RUN_BEGIN, .subject = "cluster/C", .object = "seed/0x1", .what = "t",      \
-        .value = 1, .has_value = true                                                              \
-    }
-#define END(at)                                                                                    \
-    {                                                                                              \
-        .t_us = (at), .kind = CS_KIND_RUN_END, .subject = "cluster/C", .what = "horizon"           \
-    }
+    {.kind = CS_KIND_RUN_BEGIN,                                                                    \
+     .subject = "cluster/C",                                                                       \
+     .object = "seed/0x1",                                                                         \
+     .what = "t",                                                                                  \
+     .value = 1,                                                                                   \
+     .has_value = true}
+#define END(at) {.t_us = (at), .kind = CS_KIND_RUN_END, .subject = "cluster/C", .what = "horizon"}
 #define DECLARE(id, in, type)                                                                      \
-    {                                                                                              \
-        .kind = CS_KIND_DECLARE, .subject = (id), .object = (in), .what = (type)                   \
-    }
+    {.kind = CS_KIND_DECLARE, .subject = (id), .object = (in), .what = (type)}
 #define SET_TEXT(id, name, text)                                                                   \
-    {                                                                                              \
-        .kind = CS_KIND_SET, .subject = (id), .what = (name), .to = (text), .rule = "assumed",     \
-        .from = "X0"                                                                               \
-    }
+    {.kind = CS_KIND_SET,                                                                          \
+     .subject = (id),                                                                              \
+     .what = (name),                                                                               \
+     .to = (text),                                                                                 \
+     .rule = "assumed",                                                                            \
+     .from = "X0"}
 #define SET_VALUE(id, name, number)                                                                \
-    {                                                                                              \
-        .kind = CS_KIND_SET, .subject = (id), .what = (name), .value = (number),                   \
-        .has_value = true, .rule = "assumed", .from = "X0"                                         \
-    }
+    {.kind = CS_KIND_SET,                                                                          \
+     .subject = (id),                                                                              \
+     .what = (name),                                                                               \
+     .value = (number),                                                                            \
+     .has_value = true,                                                                            \
+     .rule = "assumed",                                                                            \
+     .from = "X0"}
 #define FIRST(id, state)                                                                           \
-    {                                                                                              \
-        .kind = CS_KIND_STATE, .subject = (id), .from = "Unknown", .to = (state),                  \
-        .what = "initially"                                                                        \
-    }
+    {.kind = CS_KIND_STATE, .subject = (id), .from = "Unknown", .to = (state), .what = "initially"}
 #define WORKS(id, on)                                                                              \
-    {                                                                                              \
-        .kind = CS_KIND_WORK, .subject = (id), .object = (on), .from = "not working",              \
-        .to = "working", .what = "initially"                                                       \
-    }
+    {.kind = CS_KIND_WORK,                                                                         \
+     .subject = (id),                                                                              \
+     .object = (on),                                                                               \
+     .from = "not working",                                                                        \
+     .to = "working",                                                                              \
+     .what = "initially"}
 #define STATE(at, because, id, before, after, why)                                                 \
-    {                                                                                              \
-        .t_us = (at), .cause = (because), .kind = CS_KIND_STATE, .subject = (id),                  \
-        .from = (before), .to = (after), .what = (why)                                             \
-    }
+    {.t_us = (at),                                                                                 \
+     .cause = (because),                                                                           \
+     .kind = CS_KIND_STATE,                                                                        \
+     .subject = (id),                                                                              \
+     .from = (before),                                                                             \
+     .to = (after),                                                                                \
+     .what = (why)}
 #define STOPS(at, because, id, why)                                                                \
-    {                                                                                              \
-        .t_us = (at), .cause = (because), .kind = CS_KIND_WORK, .subject = (id),                   \
-        .from = "working", .to = "not working", .what = (why)                                      \
-    }
+    {.t_us = (at),                                                                                 \
+     .cause = (because),                                                                           \
+     .kind = CS_KIND_WORK,                                                                         \
+     .subject = (id),                                                                              \
+     .from = "working",                                                                            \
+     .to = "not working",                                                                          \
+     .what = (why)}
 #define STILL(at, because, id, why)                                                                \
-    {                                                                                              \
-        .t_us = (at), .cause = (because), .kind = CS_KIND_WORK, .subject = (id),                   \
-        .from = "not working", .to = "not working", .what = (why)                                  \
-    }
+    {.t_us = (at),                                                                                 \
+     .cause = (because),                                                                           \
+     .kind = CS_KIND_WORK,                                                                         \
+     .subject = (id),                                                                              \
+     .from = "not working",                                                                        \
+     .to = "not working",                                                                          \
+     .what = (why)}
 #define SERVES(at, because, id, on)                                                                \
-    {                                                                                              \
-        .t_us = (at), .cause = (because), .kind = CS_KIND_WORK, .subject = (id), .object = (on),   \
-        .from = "not working", .to = "working", .what = "all is there"                             \
-    }
+    {.t_us = (at),                                                                                 \
+     .cause = (because),                                                                           \
+     .kind = CS_KIND_WORK,                                                                         \
+     .subject = (id),                                                                              \
+     .object = (on),                                                                               \
+     .from = "not working",                                                                        \
+     .to = "working",                                                                              \
+     .what = "all is there"}
 #define WAIT(at, because, id, why, log, until)                                                     \
-    {                                                                                              \
-        .t_us = (at), .cause = (because), .kind = CS_KIND_WAIT, .subject = (id), .from = (log),    \
-        .what = (why), .value = (until)*CS_MS, .has_value = true                                   \
-    }
+    {.t_us = (at),                                                                                 \
+     .cause = (because),                                                                           \
+     .kind = CS_KIND_WAIT,                                                                         \
+     .subject = (id),                                                                              \
+     .from = (log),                                                                                \
+     .what = (why),                                                                                \
+     .value = (until) * CS_MS,                                                                     \
+     .has_value = true}
 #define ACTION(at, id, verb, of)                                                                   \
-    {                                                                                              \
-        .t_us = (at), .kind = CS_KIND_ACTION, .subject = (id), .object = (of), .what = (verb)      \
-    }
+    {.t_us = (at), .kind = CS_KIND_ACTION, .subject = (id), .object = (of), .what = (verb)}
 #define STEP(at, because, id, words, takes)                                                        \
-    {                                                                                              \
-        .t_us = (at), .cause = (because), .kind = CS_KIND_STEP, .subject = (id), .what = (words),  \
-        .value = (takes)*CS_MS, .has_value = true, .rule = "guide, page 18"                        \
-    }
+    {.t_us = (at),                                                                                 \
+     .cause = (because),                                                                           \
+     .kind = CS_KIND_STEP,                                                                         \
+     .subject = (id),                                                                              \
+     .what = (words),                                                                              \
+     .value = (takes) * CS_MS,                                                                     \
+     .has_value = true,                                                                            \
+     .rule = "guide, page 18"}
 
 #define LINK(id, how, other)                                                                       \
-    {                                                                                              \
-        .kind = CS_KIND_LINK, .subject = (id), .what = (how), .object = (other)                    \
-    }
+    {.kind = CS_KIND_LINK, .subject = (id), .what = (how), .object = (other)}
 
 /* IIS stops on the node that serves, and later on the other one; then the node that serves loses
  * its power. L runs as a resource: any copy of it will do. */

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/language.h"
 #include "reports/formats/terminal.h"
-#include "reports/language/language.h"
 #include "reports/story/explain.h"
 #include "reports/story/timeline.h"
 

@@ -1,5 +1,5 @@
 /* The difference of two stories, where only the times of their events changed. */
-#include "reports/language/language.h"
+#include "language/language.h"
 #include "reports/suite/golden.h"
 
 #include <criterion/criterion.h>

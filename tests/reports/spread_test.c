@@ -2,6 +2,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
+#include "language/english/report.h"
 #include "reports/run/spread.h"
 #include "tests/reports/made.h"
 

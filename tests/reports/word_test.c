@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "language/english/report.h"
 #include "reports/formats/word/xml.h"
 #include "sim/zip/zip.h"
 

@@ -2,8 +2,8 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
+#include "language/language.h"
 #include "reports/formats/terminal.h"
-#include "reports/language/language.h"
 #include "reports/pictures/lanes.h"
 #include "reports/run/report.h"
 #include "reports/story/explain.h"

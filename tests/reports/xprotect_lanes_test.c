@@ -3,8 +3,9 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
+#include "language/english/report.h"
+#include "language/language.h"
 #include "reports/formats/terminal.h"
-#include "reports/language/language.h"
 #include "reports/pictures/lanes.h"
 #include "reports/run/report.h"
 #include "reports/story/explain.h"
@@ -275,19 +276,22 @@ Test(outages, what_the_cluster_did_not_see_is_said)
 
 /* Who waits for the cluster to try again should know that nobody has to. */
 #define GIVEN_UP(at, id)                                                                           \
-    {                                                                                              \
-        .t_us = (at), .kind = CS_KIND_COUNT, .subject = (id), .from = "1", .to = "refused",        \
-        .what = "FailoverThreshold", .value = 1, .has_value = true                                 \
-    }
-#define LOST(at, id)                                                                               \
-    {                                                                                              \
-        .t_us = (at), .kind = CS_KIND_LOSS, .subject = (id), .what = "everything"                  \
-    }
+    {.t_us = (at),                                                                                 \
+     .kind = CS_KIND_COUNT,                                                                        \
+     .subject = (id),                                                                              \
+     .from = "1",                                                                                  \
+     .to = "refused",                                                                              \
+     .what = "FailoverThreshold",                                                                  \
+     .value = 1,                                                                                   \
+     .has_value = true}
+#define LOST(at, id) {.t_us = (at), .kind = CS_KIND_LOSS, .subject = (id), .what = "everything"}
 #define IDLE(at, because, id, why)                                                                 \
-    {                                                                                              \
-        .t_us = (at), .cause = (because), .kind = CS_KIND_NO_EFFECT, .subject = (id),              \
-        .what = (why), .to = "allowed"                                                             \
-    }
+    {.t_us = (at),                                                                                 \
+     .cause = (because),                                                                           \
+     .kind = CS_KIND_NO_EFFECT,                                                                    \
+     .subject = (id),                                                                              \
+     .what = (why),                                                                                \
+     .to = "allowed"}
 
 Test(answer, what_is_said_of_several_things_is_one_notice)
 {

@@ -44,6 +44,30 @@ Test(random, every_number_is_a_scenario_that_the_loader_takes)
     cr_expect(with_expectations > 400 && with_expectations < 800, "%d", with_expectations);
 }
 
+/* With a mirror, "oneCopy" fails an array, which a repair of the disk doesn't bring back. */
+Test(random, the_recovery_repairs_the_copy_that_failed)
+{
+    int failures = 0;
+    for (uint64_t seed = 1; seed <= 1500; seed++) {
+        struct cs_arena *arena = cs_arena_new((size_t)1 << 28);
+        struct cs_text text = {0};
+        cs_random_scenario(&text, seed);
+        const struct cs_scenario *scenario = load(arena, text.bytes, text.length);
+        bool fails = false, is_repaired = false;
+        for (int i = 0; scenario->n_expectations > 0 && i < scenario->n_actions; i++) {
+            const struct cs_action_spec *it = &scenario->actions[i];
+            fails = fails || (it->verb == CS_V_FAIL_ARRAY && it->array == 0);
+            is_repaired = is_repaired ||
+                          (it->verb == CS_V_REPAIR_ARRAY && it->array == 0 && it->id[0] == 'h');
+        }
+        failures += fails;
+        cr_expect(!fails || is_repaired, "seed %llu", (unsigned long long)seed);
+        cs_text_free(&text);
+        cs_arena_free(arena);
+    }
+    cr_expect_gt(failures, 10);
+}
+
 /* ---- Making it small ---- */
 
 struct planted {
@@ -180,6 +204,18 @@ Test(shrink, what_mends_and_what_must_come_back_stays)
     shrink.mended = false;
     cr_assert(cs_random_shrink(&text, &shrink));
     cr_expect(strstr(text.bytes, "\"id\": \"h") == NULL, "%s", text.bytes);
+    cs_text_free(&text);
+}
+
+Test(shrink, the_repairs_of_a_pair_stay)
+{
+    struct cs_text text = {0};
+    struct cs_shrink shrink = {.fails = always, .most_tries = 3000, .mended = true};
+    cs_random_scenario(&text, 700109);
+    cr_assert(strstr(text.bytes, "\"HangService\"") != nullptr);
+    cr_assert(cs_random_shrink(&text, &shrink));
+    cr_expect(strstr(text.bytes, "\"HangService\"") == nullptr, "%s", text.bytes);
+    cr_expect(strstr(text.bytes, "\"Start-PairNode\"") != nullptr, "%s", text.bytes);
     cs_text_free(&text);
 }
 

@@ -59,7 +59,7 @@ static void expect_described(const struct cs_story *story, const struct cs_recor
     cs_story_who(story, cs_story_target(record), &text);
     cs_action_words(story, record, &text);
     cr_expect_null(strpbrk(text.bytes, "/{"), "%s: %s", record->what, text.bytes);
-    cr_expect_null(strstr(text.bytes, record->what), "english_actions.def has no DEED for %s: %s",
+    cr_expect_null(strstr(text.bytes, record->what), "english/actions.def has no DEED for %s: %s",
                    record->what, text.bytes);
     cs_text_free(&text);
 }

@@ -4,7 +4,7 @@
 
 #include "cli/test/random/probes.h"
 #include "cli/test/random/trial.h"
-#include "reports/language/paper.h"
+#include "language/paper.h"
 
 enum { CS_RANDOM_KINDS = 512, CS_PROBED_FROM = 10000, CS_CUT_FROM = 1000 };
 

@@ -4,8 +4,8 @@
 
 #include "cli/cli.h"
 #include "cli/test/random/random.h"
+#include "language/screen.h"
 #include "reports/document/document.h"
-#include "reports/language/screen.h"
 
 enum { WORST = 5 };
 

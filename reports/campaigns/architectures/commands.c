@@ -2,8 +2,8 @@
 #include <inttypes.h>
 #include <math.h>
 
+#include "language/shell.h"
 #include "reports/campaigns/architectures/words.h"
-#include "reports/language/shell.h"
 
 const char *cs_architecture_file(struct cs_arena *arena, const char *folder,
                                  const struct cs_architecture_type *type)

@@ -3,6 +3,11 @@
 
 #include <string.h>
 
+#include "language/english/architectures.h"
+#include "language/english/campaigns.h"
+#include "language/english/common.h"
+#include "language/english/first.h"
+#include "language/english/weak_points.h"
 #include "reports/document/own_words.h"
 
 /* A row for each architecture, and a column for each of the aspects that applies. */

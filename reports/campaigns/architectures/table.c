@@ -1,9 +1,12 @@
 /* The cells of the table of architectures. */
 #include <string.h>
 
+#include "language/english/architectures.h"
+#include "language/english/common.h"
+#include "language/english/front.h"
+#include "language/tasks.h"
 #include "reports/campaigns/architectures/words.h"
 #include "reports/campaigns/periods.h"
-#include "reports/language/tasks.h"
 #include "reports/run/advice.h"
 
 const char *cs_say_with(const struct cs_document *words, const char *text, const char *detail)

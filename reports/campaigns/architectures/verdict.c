@@ -1,9 +1,12 @@
 /* The sentences about the choice of an architecture. */
 #include <string.h>
 
+#include "language/english/architectures.h"
+#include "language/english/common.h"
+#include "language/english/runbook.h"
+#include "language/split_words.h"
+#include "language/tasks.h"
 #include "reports/campaigns/architectures/words.h"
-#include "reports/language/split_words.h"
-#include "reports/language/tasks.h"
 
 const char *cs_say_architecture(const struct cs_document *words,
                                 const struct cs_architecture *architecture)

@@ -1,6 +1,12 @@
 /* Blocks that summaries share, and the summary of a sweep. */
 #include <string.h>
 
+#include "language/english/assessment.h"
+#include "language/english/campaigns.h"
+#include "language/english/common.h"
+#include "language/english/first.h"
+#include "language/english/front.h"
+#include "language/english/report.h"
 #include "reports/campaigns/summary/layout.h"
 #include "reports/campaigns/summary/parts.h"
 

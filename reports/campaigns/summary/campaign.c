@@ -1,6 +1,9 @@
 /* The summary of a campaign. */
 #include <math.h>
 
+#include "language/english/campaigns.h"
+#include "language/english/front.h"
+#include "language/english/infrastructure.h"
 #include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/parts.h"
 

@@ -1,6 +1,10 @@
 /* The summary of a campaign, as a first screen or a first page. */
 #include <math.h>
 
+#include "language/english/campaigns.h"
+#include "language/english/common.h"
+#include "language/english/first.h"
+#include "language/english/front.h"
 #include "reports/campaigns/summary/ranges.h"
 #include "reports/run/advice.h"
 

@@ -2,6 +2,11 @@
 #include <math.h>
 #include <string.h>
 
+#include "language/english/campaigns.h"
+#include "language/english/common.h"
+#include "language/english/first.h"
+#include "language/english/front.h"
+#include "language/english/report.h"
 #include "reports/campaigns/architectures/words.h"
 #include "reports/campaigns/periods.h"
 #include "reports/campaigns/subjects.h"

@@ -3,6 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/english/campaigns.h"
+#include "language/english/front.h"
+#include "language/english/replicas.h"
 #include "reports/campaigns/summary/parts.h"
 #include "reports/campaigns/verdicts.h"
 

@@ -1,9 +1,14 @@
 /* The summary of a comparison: which design is better, for which services, and why. */
 #include <math.h>
 
+#include "language/english/architectures.h"
+#include "language/english/assessment.h"
+#include "language/english/common.h"
+#include "language/english/first.h"
+#include "language/english/front.h"
+#include "language/split_words.h"
 #include "reports/campaigns/architectures/words.h"
 #include "reports/campaigns/summary/ranges.h"
-#include "reports/language/split_words.h"
 
 static const char *say_design(const struct cs_document *document, const struct cs_pair *pair,
                               int side)

@@ -1,4 +1,7 @@
 /* The verdict on a comparison and the choice of campaign/choice.h, in words. */
+#include "language/english/assessment.h"
+#include "language/english/campaigns.h"
+#include "language/english/front.h"
 #include "reports/campaigns/summary/ranges.h"
 #include "reports/campaigns/verdicts.h"
 #include "study/architectures/result.h"

@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "campaign/verdicts.h"
+#include "language/english/common.h"
+#include "language/english/front.h"
 #include "sim/base/json_writer.h"
 
 const char *cs_say_cases(const struct cs_document *words, double chance)

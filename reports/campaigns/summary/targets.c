@@ -3,6 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/english/architectures.h"
+#include "language/english/campaigns.h"
+#include "language/english/common.h"
+#include "language/english/front.h"
 #include "reports/campaigns/periods.h"
 #include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/parts.h"

@@ -3,9 +3,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/distributions.h"
+#include "language/english/campaigns.h"
+#include "language/english/common.h"
+#include "language/english/front.h"
+#include "language/english/runbook.h"
+#include "language/tasks.h"
 #include "reports/campaigns/summary/parts.h"
-#include "reports/language/distributions.h"
-#include "reports/language/tasks.h"
 
 enum { NAMED = 3 }; /* items of a short list */
 

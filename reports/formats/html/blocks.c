@@ -2,8 +2,9 @@
 
 #include <string.h>
 
+#include "language/english/timeline.h"
+#include "language/markup.h"
 #include "reports/formats/block_svg.h"
-#include "reports/language/markup.h"
 #include "reports/pictures/picture.h"
 #include "reports/pictures/svg.h"
 
@@ -11,9 +12,9 @@
 
 const char *cs_html_ink(enum cs_ink ink)
 {
-    static const char *const names[CS_INKS] = {
-        [CS_INK_PLAIN] = "",  [CS_INK_BOLD] = "bold",   [CS_INK_GOOD] = "good",
-        [CS_INK_BAD] = "bad", [CS_INK_DOUBT] = "doubt", [CS_INK_FAINT] = "faint"};
+    static const char *const names[CS_INKS] = {[CS_INK_PLAIN] = "",      [CS_INK_BOLD] = "bold",
+                                               [CS_INK_GOOD] = "good",   [CS_INK_BAD] = "bad",
+                                               [CS_INK_DOUBT] = "doubt", [CS_INK_FAINT] = "faint"};
     return names[ink];
 }
 

@@ -8,7 +8,9 @@
 
 #include <string.h>
 
-#include "reports/language/paper.h"
+#include "language/english/appendix.h"
+#include "language/english/timeline.h"
+#include "language/paper.h"
 #include "reports/run/clock.h"
 #include "reports/story/explain.h"
 #include "sim/base/json_writer.h"

@@ -1,7 +1,7 @@
 /* Small pictures in the cells of a table, as wide as their column is: places are in percent of it,
  * and heights in pixels. */
+#include "language/markup.h"
 #include "reports/formats/html/blocks.h"
-#include "reports/language/markup.h"
 
 enum { HEIGHT = 24, MIDDLE = HEIGHT / 2, AXIS_HEIGHT = 16, BAR_HEIGHT = 14 };
 

@@ -3,13 +3,14 @@
  * their digests, and nothing else. */
 #include <string.h>
 
+#include "language/english/report.h"
+#include "language/markup.h"
 #include "reports/document/outline.h"
 #include "reports/formats/format.h"
 #include "reports/formats/html/blocks.h"
 #include "reports/formats/html/data.h"
 #include "reports/formats/html/parts.h"
 #include "reports/formats/number.h"
-#include "reports/language/markup.h"
 #include "reports/pictures/svg.h"
 #include "reports/run/pages.h"
 

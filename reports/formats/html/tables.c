@@ -1,7 +1,7 @@
 /* The tables of a page: with scopes, so that each cell can be read out with what it belongs to. */
+#include "language/markup.h"
+#include "language/paper.h"
 #include "reports/formats/html/blocks.h"
-#include "reports/language/markup.h"
-#include "reports/language/paper.h"
 
 /* True for a column as wide as its texts, as long as those are short. */
 static bool is_tight(const struct cs_block *table, size_t column)

@@ -1,5 +1,6 @@
 /* The blocks of a document as flowing text. What stands in columns on paper follows each other
  * here, so that edits can't break the layout. */
+#include "language/english/report.h"
 #include "reports/document/outline.h"
 #include "reports/formats/word/writer.h"
 

@@ -1,9 +1,10 @@
 /* Headers, footers and the size of the page. */
 #include <string.h>
 
+#include "language/english/report.h"
+#include "language/markup.h"
 #include "reports/formats/number.h"
 #include "reports/formats/word/writer.h"
-#include "reports/language/markup.h"
 #include "sim/base/caseless.h"
 
 #define NAMESPACE " xmlns:w=\"" CS_XML_W "\""

@@ -1,8 +1,8 @@
 /* The small pictures in tables, as in PDF reports. Their unit is a twentieth of a point. */
 #include <string.h>
 
+#include "language/markup.h"
 #include "reports/formats/word/writer.h"
-#include "reports/language/markup.h"
 
 #define INK    "#14202B"
 #define RED    "#B0241B"

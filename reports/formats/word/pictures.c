@@ -1,9 +1,10 @@
 /* Pictures in the text, figures, and the logo. */
 #include <string.h>
 
+#include "language/english/cover.h"
+#include "language/markup.h"
 #include "reports/formats/block_svg.h"
 #include "reports/formats/word/writer.h"
-#include "reports/language/markup.h"
 
 #define DRAWING "http://schemas.openxmlformats.org/drawingml/2006/"
 

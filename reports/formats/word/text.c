@@ -1,8 +1,8 @@
 /* Paragraphs, runs of text, links and fields. */
 #include <string.h>
 
+#include "language/markup.h"
 #include "reports/formats/word/writer.h"
-#include "reports/language/markup.h"
 #include "reports/pictures/lettering.h"
 #include "reports/run/report.h"
 

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "language/markup.h"
 #include "reports/formats/word/writer.h"
-#include "reports/language/markup.h"
 #include "sim/zip/zip.h"
 
 #define SCHEMAS "http://schemas.openxmlformats.org/"

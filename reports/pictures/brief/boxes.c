@@ -1,5 +1,8 @@
 #include "reports/pictures/brief/boxes.h"
 
+#include "language/english/common.h"
+#include "language/english/pictures.h"
+
 enum {
     PADDING = 45,
     INSIDE = 25, /* above and below the texts of a box */

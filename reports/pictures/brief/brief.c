@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "reports/language/markup.h"
+#include "language/markup.h"
 #include "reports/pictures/lettering.h"
 
 /* The same classes as in formats/html/brief.css, which has them in light and dark. */

@@ -2,10 +2,14 @@
 
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/diagram.h"
+#include "language/english/infrastructure.h"
+#include "language/english/pictures.h"
+#include "language/outcome/pair.h"
+#include "language/outcome/pool.h"
 #include "outcome/index.h"
 #include "outcome/lookup.h"
-#include "reports/language/outcome/pair.h"
-#include "reports/language/outcome/pool.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/replicas.h"
 #include "reports/story/story.h"

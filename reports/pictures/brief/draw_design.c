@@ -1,8 +1,12 @@
 /* The design as a diagram: as it is planned, or at one moment of a run. */
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/diagram.h"
+#include "language/english/infrastructure.h"
+#include "language/english/pictures.h"
+#include "language/outcome/pair.h"
 #include "outcome/lookup.h"
-#include "reports/language/outcome/pair.h"
 #include "reports/pictures/brief/boxes.h"
 #include "reports/pictures/brief/links.h"
 #include "reports/run/summary.h"

@@ -1,6 +1,7 @@
 /* Places as nested frames: see frames.h. */
 #include "reports/pictures/brief/frames.h"
 
+#include "language/english/pictures.h"
 #include "reports/pictures/brief/boxes.h"
 
 enum {

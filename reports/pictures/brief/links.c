@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "language/english/diagram.h"
 #include "outcome/lookup.h"
 #include "reports/pictures/brief/frames.h"
 #include "reports/story/infrastructure.h"

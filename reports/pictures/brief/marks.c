@@ -2,6 +2,10 @@
 
 #include <string.h>
 
+#include "language/english/actions.h"
+#include "language/english/common.h"
+#include "language/english/diagram.h"
+#include "language/english/pictures.h"
 #include "outcome/index.h"
 #include "reports/story/infrastructure.h"
 

@@ -1,6 +1,9 @@
 /* What the box of a node of Management Server Failover shows. */
 
-#include "reports/language/outcome/pair.h"
+#include "language/english/pair.h"
+#include "language/english/common.h"
+#include "language/english/pictures.h"
+#include "language/outcome/pair.h"
 #include "outcome/lookup.h"
 #include "reports/pictures/brief/design.h"
 #include "reports/story/story.h"

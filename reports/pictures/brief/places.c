@@ -3,6 +3,9 @@
 
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/diagram.h"
+#include "language/english/pictures.h"
 #include "outcome/lookup.h"
 #include "reports/story/infrastructure.h"
 

@@ -1,6 +1,7 @@
 /* What the roles of the cluster are called, and what does not work in them. */
 #include <string.h>
 
+#include "language/english/pictures.h"
 #include "reports/pictures/brief/design.h"
 
 /* "Event Server" of "Milestone XProtect Event Server" in the role "Milestone XProtect Management

@@ -1,4 +1,6 @@
 /* The picture that tells the story of a run, and the slide around it. */
+#include "language/english/first.h"
+#include "language/english/lead.h"
 #include "reports/pictures/story/rows.h"
 #include "reports/pictures/story/scale.h"
 #include "reports/run/advice.h"

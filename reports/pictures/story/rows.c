@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "language/english/lead.h"
 #include "outcome/infrastructure.h"
 #include "outcome/lookup.h"
 #include "outcome/pair.h"

@@ -1,5 +1,5 @@
 #include "reports/pictures/story/scale.h"
-#include "reports/language/numbers.h"
+#include "language/numbers.h"
 
 #include <stdlib.h>
 

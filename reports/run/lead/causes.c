@@ -1,6 +1,8 @@
 /* Names a run's faults and actions by its key events, for runs with no recognized situation. */
 #include <string.h>
 
+#include "language/english/first.h"
+#include "language/english/lead.h"
 #include "outcome/lookup.h"
 #include "reports/run/lead/lead.h"
 

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "language/english/lead.h"
 #include "reports/run/lead/page.h"
 #include "reports/run/pages.h"
 

@@ -3,8 +3,9 @@
 
 #include <string.h>
 
+#include "language/english/pair.h"
+#include "language/outcome/pair.h"
 #include "outcome/lookup.h"
-#include "reports/language/outcome/pair.h"
 #include "reports/run/summary.h"
 #include "reports/run/summary_harms.h"
 #include "reports/story/until.h"

@@ -1,6 +1,9 @@
 /* Words the effects on users: the headline, and sentences on the harms that it omits. */
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/first.h"
+#include "language/english/lead.h"
 #include "reports/run/lead/lead.h"
 #include "reports/run/summary_harms.h"
 #include "reports/story/until.h"

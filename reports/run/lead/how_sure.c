@@ -1,6 +1,7 @@
 /* The section "How sure this is": the assumptions on which the length of the outage depends. */
 #include <string.h>
 
+#include "language/english/lead.h"
 #include "reports/run/lead/lead.h"
 #include "reports/run/lead/page.h"
 #include "reports/run/pages.h"

@@ -1,5 +1,5 @@
 /* reports/run/lead/lead.h: the opening sentences of a summary. Each is written whole in
- * reports/language/english_lead.def, and chosen by the run's classification (course.h). Returned
+ * language/english/lead.def, and chosen by the run's classification (course.h). Returned
  * texts belong to the story's arena. */
 #ifndef CS_DOCUMENT_LEAD_H
 #define CS_DOCUMENT_LEAD_H

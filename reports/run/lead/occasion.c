@@ -1,6 +1,9 @@
 /* What was done in a run, as one of a few situations. */
 #include <string.h>
 
+#include "language/english/infrastructure.h"
+#include "language/english/lead.h"
+#include "language/english/records.h"
 #include "outcome/infrastructure.h"
 #include "outcome/lookup.h"
 #include "reports/run/lead/course.h"

@@ -1,6 +1,9 @@
 /* The order of the parts on the page of a run. */
 #include "reports/run/lead/page.h"
 
+#include "language/english/common.h"
+#include "language/english/first.h"
+#include "language/english/lead.h"
 #include "reports/run/advice.h"
 #include "reports/run/lead/lead.h"
 #include "reports/run/pages.h"

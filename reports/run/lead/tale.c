@@ -2,6 +2,7 @@
  * ended. */
 #include <string.h>
 
+#include "language/english/lead.h"
 #include "outcome/lookup.h"
 #include "outcome/pair.h"
 #include "reports/run/lead/lead.h"

@@ -1,4 +1,5 @@
 /* "What to do": the action, its gain, its cost, and what remains. */
+#include "language/english/lead.h"
 #include "reports/run/advice.h"
 #include "reports/run/lead/lead.h"
 #include "reports/run/lead/page.h"

@@ -406,7 +406,8 @@ static void check_gateways(struct cs_checking *c)
         if (role_of(&c->design->networks[i]) != 3) {
             continue;
         }
-        public = public == CS_NONE ? i : public;
+      public
+        = public == CS_NONE ? i : public;
         if (!has_gateway(c, i)) {
             continue;
         }

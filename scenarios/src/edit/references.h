@@ -46,7 +46,7 @@ struct cs_renamings {
     struct cs_renaming {
         unsigned kinds;
         const char *from, *to;
-    } * list;
+    } *list;
     size_t count;
 };
 

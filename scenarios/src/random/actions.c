@@ -229,6 +229,7 @@ static void put_action(struct maker *m, struct done *done)
         cs_put_software_members(m, verb, o->node);
         unsigned flags = put_flags(m, &cs_verbs[verb], o);
         done->prevent_quorum = (flags & CS_O_PREVENT_QUORUM) != 0;
+        done->one_copy = (flags & CS_O_ONE_COPY) != 0;
     }
     put(m, ", \"mayHaveNoEffect\": true}");
 }

@@ -41,7 +41,8 @@ static void put_defect(struct maker *m, cs_time at, enum cs_verb_id verb, struct
                    {"component", "K", it.component},
                    {"node", "N", it.node},
                    {"computer", "C", it.computer}};
-    cs_text_printf(m->out, ",\n {\"id\": \"d%d\", ", ++m->defects);
+    cs_text_printf(m->out, ",\n {\"id\": \"%s%d\", ", is_recovery(m, at) ? "hd" : "d",
+                   ++m->defects);
     cs_put_duration(m, "at", at);
     cs_text_printf(m->out, ", \"do\": \"%s\"", cs_verbs[verb].name);
     for (size_t i = 0; i < CS_LEN(members); i++) {

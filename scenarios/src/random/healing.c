@@ -233,12 +233,16 @@ static void mend_things(struct healing *h)
         bool again = verb == CS_VERBS;
         for (int k = 0; k < i && !again; k++) {
             again = mending(m->done[k].verb) == verb &&
+                    m->done[k].one_copy == m->done[i].one_copy &&
                     same_objects(cs_verbs[verb].needs, &m->done[k].objects, &m->done[i].objects);
         }
         if (!again && verb == CS_V_SET_DIAGNOSTICS) {
             mend_diagnostics(h, &m->done[i].objects);
         } else if (!again) {
-            step(h, verb, &m->done[i].objects, verb == CS_V_LOSE_PACKETS ? ", \"value\": 0" : "");
+            step(h, verb, &m->done[i].objects,
+                 verb == CS_V_LOSE_PACKETS ? ", \"value\": 0"
+                 : m->done[i].one_copy     ? ", \"oneCopy\": true"
+                                           : "");
         }
     }
 }

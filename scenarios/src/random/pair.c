@@ -146,7 +146,8 @@ static struct objects objects_for(struct maker *m, enum cs_verb_id verb)
 
 static void put_action(struct maker *m, cs_time at, enum cs_verb_id verb, const struct objects *o)
 {
-    cs_text_printf(m->out, "%s{\"id\": \"a%d\", ", m->n_done > 0 ? ",\n " : "", m->n_done + 1);
+    cs_text_printf(m->out, "%s{\"id\": \"%c%d\", ", m->n_done > 0 ? ",\n " : "",
+                   is_recovery(m, at) ? 'h' : 'a', m->n_done + 1);
     m->n_done++;
     cs_put_duration(m, "at", at);
     cs_text_printf(m->out, ", \"do\": \"%s\"", cs_verbs[verb].name);
@@ -190,7 +191,7 @@ static void put_healing(struct maker *m, bool must_stop)
     for (size_t i = 0; i < 2 * CS_LEN(unhealed); i++) {
         cs_text_printf(
             m->out,
-            ",\n {\"pairNode\": \"C%zu\", \"is\": \"%s\", \"never\": true, \"after\": \"a%d\"}",
+            ",\n {\"pairNode\": \"C%zu\", \"is\": \"%s\", \"never\": true, \"after\": \"h%d\"}",
             1 + i % 2, unhealed[i / 2], m->n_done);
     }
     put(m, "]}\n");

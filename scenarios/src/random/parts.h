@@ -87,7 +87,7 @@ struct done {
     enum cs_verb_id verb;
     struct objects objects;
     cs_time at; /* unless it waits for something to be seen */
-    bool prevent_quorum;
+    bool prevent_quorum, one_copy;
 };
 
 /* What was generated so far, as far as later parts refer to it. */
@@ -136,6 +136,13 @@ struct maker {
 static inline uint64_t below(struct maker *m, uint64_t bound)
 {
     return cs_stream_below(&m->stream, bound);
+}
+
+/* Whether an action at this time is a part of the final recovery. Its id then begins with "h", so
+ * that a reduced scenario keeps it. */
+static inline bool is_recovery(const struct maker *m, cs_time at)
+{
+    return m->healing && at > m->until;
 }
 
 static inline bool chance(struct maker *m, unsigned percent)

@@ -7,10 +7,7 @@
 #include "scenarios/src/reader/load.h"
 #include "scenarios/src/reader/reader.h"
 
-#define MEMBER(name, what)                                                                         \
-    {                                                                                              \
-#name, what, offsetof(struct cs_cover_file, name)                                          \
-    }
+#define MEMBER(name, what) {#name, what, offsetof(struct cs_cover_file, name)}
 
 const struct cs_cover_member cs_cover_members[] = {
     MEMBER(title, "Title of the report; default: \"Failover report:\" and the scenario's name"),

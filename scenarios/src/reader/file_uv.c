@@ -112,7 +112,7 @@ bool cs_file_read_at(const char *path, uint64_t at, char *bytes, size_t length)
         return false;
     }
     size_t done = 0;
-    for (int got = 1; got > 0 && done<length; done += got> 0 ? (size_t)got : 0) {
+    for (int got = 1; got > 0 && done < length; done += got > 0 ? (size_t)got : 0) {
         uv_buf_t buffer = uv_buf_init(bytes + done, (unsigned)(length - done));
         got = uv_fs_read(nullptr, &request, file, &buffer, 1, (int64_t)(at + done), nullptr);
         uv_fs_req_cleanup(&request);

@@ -1,7 +1,8 @@
 /* Tells the architecture of a design, and takes it through the steps of sketch.h. */
 #include <string.h>
 
-#include "reports/language/folders.h"
+#include "language/english/architectures.h"
+#include "language/folders.h"
 #include "scenarios/src/reader/save.h"
 #include "study/advice/finders.h"
 #include "study/advice/trials.h"

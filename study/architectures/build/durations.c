@@ -1,6 +1,7 @@
 /* Gives the servers and processes of a converted design the durations of the original's. */
 #include <string.h>
 
+#include "language/english/architectures.h"
 #include "models/sql/hosting.h"
 #include "study/advice/finders.h"
 #include "study/architectures/build/sketch.h"

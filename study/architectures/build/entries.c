@@ -2,6 +2,7 @@
  */
 #include <string.h>
 
+#include "language/english/architectures.h"
 #include "study/architectures/build/sketch.h"
 
 /* ---- Names that hold in every architecture ---- */

@@ -1,4 +1,5 @@
 /* Removes the servers, roles and equipment of the original's architecture. */
+#include "language/english/architectures.h"
 #include "models/sql/hosting.h"
 #include "study/architectures/build/sketch.h"
 

@@ -1,6 +1,7 @@
 /* Adds the servers of the new architecture, with the parts that `init` gives it. */
 #include <string.h>
 
+#include "language/english/architectures.h"
 #include "models/sql/hosting.h"
 #include "study/architectures/build/build.h"
 #include "study/architectures/build/sketch.h"

@@ -1,7 +1,8 @@
 /* Expresses "the second array of the mirror is serving" as a change of the design. */
 #include "study/evaluation/failures/arrays.h"
 
-#include "reports/language/language.h"
+#include "language/english/findings.h"
+#include "language/language.h"
 
 bool cs_depends_on_array(const struct cs_design *design, const struct cs_operation *fault)
 {

@@ -3,13 +3,15 @@
 
 #include <string.h>
 
+#include "language/english/common.h"
+#include "language/english/findings.h"
+#include "language/language.h"
 #include "models/actions/hazards.h"
 #include "models/cluster/years.h"
 #include "models/infrastructure/mirror.h"
 #include "models/pair/pair.h"
 #include "models/run.h"
 #include "models/world.h"
-#include "reports/language/language.h"
 #include "study/evaluation/failures/arrays.h"
 #include "study/evaluation/failures/node_classes.h"
 

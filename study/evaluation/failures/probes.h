@@ -16,7 +16,7 @@ struct cs_probe_run {
         uint32_t service; /* its place in the table */
         bool lasts;
         cs_time longest;
-    } * list;
+    } *list;
     uint32_t count;
     uint32_t number; /* 0 to CS_REPAIRED_RUN */
 };

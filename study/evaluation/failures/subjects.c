@@ -2,9 +2,10 @@
 #include <string.h>
 
 #include "campaign/subjects.h"
+#include "language/english/findings.h"
+#include "language/language.h"
+#include "language/numbers.h"
 #include "models/design/protection.h"
-#include "reports/language/language.h"
-#include "reports/language/numbers.h"
 #include "study/evaluation/failures/table.h"
 
 /* ---- Subjects ---- */

@@ -5,9 +5,11 @@
 #include <string.h>
 
 #include "campaign/result.h"
+#include "language/english/common.h"
+#include "language/english/findings.h"
+#include "language/language.h"
 #include "models/actions/hazards.h"
 #include "models/design/workstations.h"
-#include "reports/language/language.h"
 
 const char *const cs_weak_kind_names[CS_WEAK_KINDS] = {"single", "pair", "latent"};
 const char *const cs_recovery_names[CS_RECOVERIES] = {"automatic", "manual", "repair", "none"};

@@ -52,7 +52,7 @@ struct trying {
     struct cs_weak_outage *outages; /* by service */
     struct servers {
         size_t interrupted, lost;
-    } * servers;                          /* by subject, in the present run */
+    } *servers;                           /* by subject, in the present run */
     const struct cs_repair_draws **draws; /* points to NULL until the draws are needed */
 };
 

@@ -47,10 +47,10 @@ Test(existing, a_report_has_the_origin_and_the_measured_time)
                       "-e 'The design: Imported from' r.md; "
                       "jq '[..|objects|select(.measured==true)]|length>0' r.json",
               0, "| Measured\ncluster (today)\nThe design: Imported from\ntrue\n");
-    expect_is("@ run " CS_SOURCE_DIR
-              "/scenarios/designs/xprotect.json --fault 'PowerLoss Cluster1' "
-              "--runs 1 --report p.md >/dev/null; grep -c -e '^| Measured' -e 'The design:' p.md",
-              1, "0\n");
+    expect_lacks("@ run " CS_SOURCE_DIR
+                 "/scenarios/designs/xprotect.json --fault 'PowerLoss Cluster1' "
+                 "--runs 1 --report p.md >/dev/null; cat p.md",
+                 0, "Cluster1 loses power", "\n| Measured", "The design:");
 }
 
 Test(existing, results_say_that_they_assume_no_backups)

@@ -34,8 +34,7 @@ Test(check_report, a_design_without_findings_has_a_report)
 {
     expect_has("@ check " CORRECTED " --only CHK-SERVER-TWO --report x.md; cat x.md", 0,
                "The design meets all requirements that were checked");
-    expect_has("cat x.md", 0, " Only 1 of ");
-    expect_is("grep -c '^## Findings' x.md", 1, "0\n");
+    expect_lacks("cat x.md", 0, " Only 1 of ", "\n## Findings");
 }
 
 Test(check_report, wishes_that_cannot_be_are_refused_before_anything_is_written)
@@ -126,6 +125,6 @@ Test(check_report, a_customer_sees_nothing_of_the_files)
         "for f in " GUIDE " " PRINTED "; do @ check $f --report x.md >/dev/null; "
         "grep -E 'X[0-9]{1,3}\\b|docs/|facts [0-9]|\\\\?\\[\\\\?\\]|[|] Line' x.md; done | wc -l",
         0, "0\n");
-    expect_is("@ check " GUIDE " --report x.md >/dev/null; grep -c -e PrimaryDNS -e X100 x.md", 1,
-              "0\n");
+    expect_lacks("@ check " GUIDE " --report x.md >/dev/null; cat x.md", 0, "Design review",
+                 "PrimaryDNS", "X100");
 }

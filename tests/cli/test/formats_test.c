@@ -147,7 +147,7 @@ Test(formats, junit_has_titles_and_times)
     expect_has(SETTING "sed -i 's/^{/{\"title\":\"One node <loses> power\",/' all/good.json;"
                        "@ test all --junit j.xml; xmllint --xpath 'string(//system-out)' j.xml",
                0, "One node <loses> power\n");
-    expect_is("grep -c time= j.xml", 1, "0\n");
+    expect_lacks("cat j.xml", 0, "<testcase", "time=");
     expect_has("@ test all --times --junit j.xml" VALIDATES, 0, "well");
     expect_is("grep -cE '<test(suite|case) .* time=\"[0-9]+\\.[0-9]{3}\"' j.xml", 0, "2\n");
     expect_says("@ test all --times", 2, "--times requires --junit");

@@ -139,7 +139,7 @@ Test(suites, mistakes_of_a_suite_stop_what_they_are_in_alone)
               "\"Clutter\" is not a member.*Did "
               "you mean \"Cluster\"' o",
               0, "1\n");
-    expect_is("grep -c -e --set o", 1, "0\n");
+    expect_lacks("cat o", 0, "you mean", "--set");
     expect_that("@ test ci --junit j --quiet; grep -o 'ci/night:[^\"]*' j | sort -u | sed -n 2p",
                 .status = 0, .error_status = 3, .has = {"ci/night:../all/good[good]@1\n"});
     /* A scenario that cannot be loaded is one case, whatever the seeds and variants. */

@@ -35,7 +35,7 @@ static const char *sentence_with(const struct story *story, const char *phrase)
 static long number_at(const char *text)
 {
     return begins(text, "one") || begins(text, "an ") || begins(text, "crash") ? 1
-           : begins(text, "two") || begins(text, "twice")                      ? 2
+           : begins(text, "two") || begins(text, "twice") ? 2
                                                           : strtol(text, nullptr, 10);
 }
 

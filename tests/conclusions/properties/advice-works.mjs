@@ -48,7 +48,7 @@ function replaysWith(design, advice) {
     const changes = advice.id === 'runbook' ? advice.changes : ofDesign(advice.changes);
     const args = [...argumentsOf(replay), ...each('--set', changes)];
     const failure = advice.row.faults.at(-1);
-    if (advice.effect.includes('the node that runs SQL Server')) {
+    if (design.program.says(advice.effect, 'the node that runs SQL Server')) {
         const { Nodes, SqlServer } = design.content();
         const moved = failure.replace(` ${SqlServer.Computer}`, ` ${Nodes[0].Name}`);
         return [design.program.json(args.map(arg => (arg === failure ? moved : arg)))];

@@ -92,7 +92,7 @@ function singlePointsOfWays(sample, expect) {
 function dataAtRiskOfWays(sample, expect) {
     /** @param {Json} run */
     const loses = run =>
-        /** @type {string[]} */ (run.warnings ?? []).some(text => text.includes('is destroyed')) ||
+        sample.design.program.says(`${run.warnings ?? ''}`, 'is destroyed') ||
         /** @type {Json[]} */ (run.targets).some(it => it.kind === 'dataLoss' && it.verdict === 'fail');
     for (const { id, dataAtRisk: { command, loss_us: loss }, serverFailure } of waysOf(sample)) {
         const run = repeated(sample,

@@ -10,7 +10,7 @@ function headlineHasTheChance(sample, expect) {
     const isUnlikely = (/** @type {Json} */ target, /** @type {number} */ i) =>
         result.givenTargets[i].kind === 'availability' && target.result === 'met' && target.chance < 0.5;
     const hasOne = result.before.givenTargets.some(isUnlikely) || result.after.givenTargets.some(isUnlikely);
-    expect(hasOne === /plausible cases/.test(result.summary.headline),
+    expect(hasOne === sample.design.program.says(result.summary.headline, 'plausible cases'),
         `the headline ${hasOne ? 'lacks' : 'has'} the chance of an unlikely target`, result);
 }
 

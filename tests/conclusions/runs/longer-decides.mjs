@@ -1,12 +1,12 @@
 // If a result says to simulate a longer time, some longer time decides it.
 
-/** @import { Json } from '../program.mjs' */
+/** @import { Json, Program } from '../program.mjs' */
 
 const LONGER = ['20h', '3d', '3d17m', '12d'];
 
-/** @param {Json} result */
-const asksForLonger = result => /** @type {Json[]} */ (result.expectations)
-    .some(it => it.verdict === 'undecided' && /longer time|too early/.test(JSON.stringify(it)));
+/** @type {(program: Program, result: Json) => boolean} */
+const asksForLonger = (program, result) => /** @type {Json[]} */ (result.expectations)
+    .some(it => it.verdict === 'undecided' && program.says(JSON.stringify(it), 'longer time', 'too early'));
 
 /** @type {import('./properties.mjs').Property} */
 export function longerDecides({ program, scenario, run }, expect) {
@@ -28,6 +28,6 @@ export function longerDecides({ program, scenario, run }, expect) {
         program.write(`${name}.json`, { ...scenario, actions, expect: wanted });
         const results = LONGER.map(until =>
             program.json(['run', `${name}.json`, '--runs', '1', '--until', until]));
-        expect(!results.every(asksForLonger), 'no longer time decides it', ...results);
+        expect(!results.every(result => asksForLonger(program, result)), 'no longer time decides it', ...results);
     }
 }

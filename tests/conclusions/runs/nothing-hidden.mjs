@@ -61,17 +61,25 @@ function worstOf(harms, targets) {
     return sorts.map(sort => harms.filter(sort)).find(found => found.length > 0) ?? [];
 }
 
-/** @type {(harms: Harm[], result: Json, expect: Expect) => void} */
-function checkHeadline(harms, { summary: { headline }, targets = [] }, expect) {
+/**
+ * A headline is known by its names and figures. Only an outage without an end needs words.
+ * @type {(harms: Harm[], sample: Sample, expect: Expect) => void}
+ */
+function checkHeadline(harms, { program, run }, expect) {
+    const { summary: { headline }, targets = [] } = run.result;
     const worst = worstOf(harms, targets);
-    const isSaid = worst.some(({ what, amount, lasts }) => (what === 'data'
-        ? headline.startsWith('Data loss') && (amount < 0 || statesSpan(headline, amount))
-        : lasts ? / still | until |not return/.test(headline) : statesSpan(headline, amount)));
+    const isSaid = worst.some(({ what, subject, amount, lasts }) => {
+        if (what === 'data') {
+            const isNamed = headline.includes(familyOf(subject)) || headline.includes(` ${worst.length} `);
+            return isNamed && (amount < 0 || statesSpan(headline, amount));
+        }
+        return lasts ? program.says(headline, ' still ', ' until ', 'not return') : statesSpan(headline, amount);
+    });
     expect(worst.length === 0 || isSaid, `headline: "${headline}" lacks ${JSON.stringify(worst[0])}`);
 }
 
-/** @type {(harms: Harm[], run: Sample['run'], expect: Expect) => void} */
-function checkAllClears(harms, { result: { summary, table }, trace }, expect) {
+/** @type {(harms: Harm[], sample: Sample, expect: Expect) => void} */
+function checkAllClears(harms, { program, run: { result: { summary, table }, trace } }, expect) {
     const text = `${summary.headline} ${summary.sentence}`;
     const backs = /** @type {Json[]} */ (summary.events).filter(event => event.kind === 'all-back');
     const repairs = trace.filter(record => record.kind === 'repair' && !record.from);
@@ -82,15 +90,16 @@ function checkAllClears(harms, { result: { summary, table }, trace }, expect) {
         deny(summary.tone === 'good', 'a good tone');
         deny(summary.notAffected.split(', ').includes(name), `${name} is not affected`);
         deny(table.some((/** @type {Json} */ row) => row.id === subject && !row.affected), 'not affected');
-        deny(what === 'data' && /All services recovered(?!.*lost data)/.test(text), 'all recovered');
-        deny(what === 'video' && /Recording continues|no video is lost/.test(text), 'all is recorded');
+        deny(what === 'data' && summary.tone !== 'bad', 'no bad tone');
+        deny(what === 'video' && program.says(text, 'Recording continues', 'no video is lost'), 'all is recorded');
         if (OUTAGES.includes(what)) {
-            deny(/No (service|role) (is|was) interrupted/.test(text), 'no interruption');
-            deny(lasts && (/All services/.test(text) || summary.finalState !== 'still-out'), 'recovered');
+            deny(summary.finalState === 'uninterrupted' ||
+                program.says(text, 'No service is interrupted', 'No role is interrupted'), 'no interruption');
+            deny(lasts && (program.says(text, 'All services') || summary.finalState !== 'still-out'), 'recovered');
             deny(backs.some(({ t_us }) => intervals.some(([from, to]) => from <= t_us && t_us < to)),
                 'all are available');
-            deny(/recovered automatically/.test(text) &&
-                repairs.some(({ t_us }) => t_us === intervals.at(-1)?.[1]), 'recovered automatically');
+            deny(summary.finalState === 'recovered' &&
+                repairs.some(({ t_us }) => t_us === intervals.at(-1)?.[1]), 'recovered by itself');
         }
     }
 }
@@ -114,8 +123,8 @@ function checkFormats({ program, run }, expect) {
 export default function nothingHidden(sample, expect) {
     const { result, trace } = sample.run;
     const { harms, spares } = readHarms(trace);
-    checkHeadline(harms, result, expect);
-    checkAllClears(harms, sample.run, expect);
+    checkHeadline(harms, sample, expect);
+    checkAllClears(harms, sample, expect);
     checkFormats(sample, expect);
     checkList(harms, result, expect);
     expect(spares.length === 0 || harms.some(harm => harm.lasts) ||

@@ -408,7 +408,7 @@ static struct cs_merge merge_of(const struct job *j)
     const bool moves = changes_places(j) || changes(j, " hosts witness witness-in control-room ");
     return (struct cs_merge){.forced = forced_members(j),
                              .kept = j->is_usual ? " "
-                                     : moves     ? " Cameras "
+                                     : moves ? " Cameras "
                                              : " Cameras FaultDomain Parent Network CameraSite ",
                              .places_all = changes_places(j),
                              .follows_order = j->is_usual};

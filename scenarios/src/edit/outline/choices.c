@@ -6,8 +6,8 @@
 #include "scenarios/src/reader/reader.h"
 #include "sim/base/spelling.h"
 
-const char *const cs_outline_hypervisors[] = {
-    [CS_HYPERVISOR_VSPHERE] = "vsphere", [CS_HYPERVISOR_HYPER_V] = "hyper-v"};
+const char *const cs_outline_hypervisors[] = {[CS_HYPERVISOR_VSPHERE] = "vsphere",
+                                              [CS_HYPERVISOR_HYPER_V] = "hyper-v"};
 const char *const cs_outline_monitorings[] = {[CS_MONITORING_NONE] = "none",
                                               [CS_MONITORING_ALERT] = "alert",
                                               [CS_MONITORING_RESTART] = "restart"};
