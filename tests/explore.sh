@@ -25,6 +25,6 @@ try ./clustersim test --random 500 --lazy || bad=1
 try node tests/conclusions/main.mjs --designs 1 &
 design=$!
 try node tests/conclusions/runs/main.mjs --scenarios 14 || bad=1
-try node tests/conclusions/suites/main.mjs --changes 5 --designs 1 || bad=1
+try node tests/conclusions/suites/main.mjs --designs 1 || bad=1
 wait $design || bad=1
 exit $bad
