@@ -108,6 +108,10 @@ static const struct {
      "hospital",
      {"SqlServer.Version=\"2025\"", "Cluster.WindowsServer=2016"},
      "SQL Server 2025 is not supported on Windows Server 2016\n"},
+    {CS_K_SQL_WINDOWS,
+     "hospital",
+     {"SqlServer.Version=\"2017\"", "Cluster.WindowsServer=2025"},
+     "SQL Server 2017 is not supported on Windows Server 2025\n"},
 };
 
 Test(check, names_what_fails_together)

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "scenarios/src/check/checking.h"
+#include "scenarios/src/check/versions.h"
 
 /* ---- Which SQL Server ---- */
 
@@ -95,12 +96,9 @@ static void check_version(struct cs_checking *c)
     if (version == 0 || is_outside(c)) {
         return;
     }
-    enum { FIRST_NEW = 2019, OLD = 2016, NEWEST = 2025 };
     enum cs_windows windows = c->design->windows;
-    bool too_old = version <= OLD && windows >= CS_WIN_2022;
-    bool too_new = (version >= FIRST_NEW && windows <= CS_WIN_2012_R2) ||
-                   (version >= NEWEST && windows <= CS_WIN_2016);
-    CS_FIND_IF(too_old || too_new, c, CS_K_SQL_WINDOWS, place,
+    const struct cs_windows_range runs_on = cs_windows_for_sql(version);
+    CS_FIND_IF(windows < runs_on.oldest || windows > runs_on.newest, c, CS_K_SQL_WINDOWS, place,
                "SQL Server %d is not supported on Windows Server %s", version,
                cs_windows_name(windows));
 }

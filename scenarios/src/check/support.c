@@ -1,6 +1,24 @@
-/* Versions whose support has ended. The table decides, and not the date of the review, so that the
- * same design always has the same findings. */
+/* The versions that the makers support. The tables decide, and not the date of the review, so that
+ * the same design always has the same findings. */
 #include "scenarios/src/check/checking.h"
+#include "scenarios/src/check/versions.h"
+
+struct cs_windows_range cs_windows_for_sql(int version)
+{
+    static const struct {
+        int version;
+        struct cs_windows_range runs_on;
+    } rows[] = {{2008, {CS_WIN_2008_R2, CS_WIN_2012_R2}}, {2012, {CS_WIN_2008_R2, CS_WIN_2019}},
+                {2014, {CS_WIN_2008_R2, CS_WIN_2019}},    {2016, {CS_WIN_2012, CS_WIN_2019}},
+                {2017, {CS_WIN_2012, CS_WIN_2022}},       {2019, {CS_WIN_2016, CS_WIN_2025}},
+                {2022, {CS_WIN_2016, CS_WIN_2025}},       {2025, {CS_WIN_2019, CS_WIN_2025}}};
+    size_t i = 0;
+    while (rows[i].version != version) {
+        i++;
+        CS_ASSERT(i < CS_LEN(rows));
+    }
+    return rows[i].runs_on;
+}
 
 /* The last day of extended support, from learn.microsoft.com/lifecycle/products. Each release of
  * clustersim adds the versions whose support has ended by then, or ends within weeks. */

@@ -1,7 +1,9 @@
 /* The questions of `clustersim init design`, and what can be answered. */
 #include <ctype.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "scenarios/src/check/versions.h"
 #include "scenarios/src/edit/outline/choices.h"
 #include "sim/base/spelling.h"
 
@@ -503,15 +505,7 @@ static const char *take_xprotect_version(struct cs_arena *arena, struct cs_outli
 static const char *take_sql_version(struct cs_arena *arena, struct cs_outline *outline,
                                     const char *answer)
 {
-    /* With the versions of Windows Server that Microsoft supports each on. */
     static const char *const versions[] = {"2012", "2014", "2016", "2017", "2019", "2022", "2025"};
-    static const struct {
-        enum cs_windows oldest, newest;
-    } runs_on[CS_LEN(versions)] = {
-        {CS_WIN_2008_R2, CS_WIN_2019}, {CS_WIN_2008_R2, CS_WIN_2019}, {CS_WIN_2012, CS_WIN_2019},
-        {CS_WIN_2012, CS_WIN_2022},    {CS_WIN_2016, CS_WIN_2025},    {CS_WIN_2016, CS_WIN_2025},
-        {CS_WIN_2019, CS_WIN_2025},
-    };
     int i = 0;
     const char *wrong = cs_outline_choose(arena, versions, CS_LEN(versions), answer, &i);
     if (wrong != nullptr) {
@@ -520,15 +514,17 @@ static const char *take_sql_version(struct cs_arena *arena, struct cs_outline *o
     if (outline->roles == CS_OUTLINE_GENERIC) {
         return "generic has no SQL Server: choose --template sql or xprotect";
     }
-    if (!outline->states_windows && outline->windows > (int)runs_on[i].newest) {
-        outline->windows = (int)runs_on[i].newest;
+    const struct cs_windows_range runs_on = cs_windows_for_sql(
+        (int)strtol(versions[i], nullptr, 10));
+    if (!outline->states_windows && outline->windows > (int)runs_on.newest) {
+        outline->windows = (int)runs_on.newest;
     }
-    if (outline->windows < (int)runs_on[i].oldest || outline->windows > (int)runs_on[i].newest) {
+    if (outline->windows < (int)runs_on.oldest || outline->windows > (int)runs_on.newest) {
         return cs_arena_printf(arena,
                                "SQL Server %s runs on Windows Server %s to %s: choose another "
                                "version, or change --windows",
-                               answer, cs_windows_name(runs_on[i].oldest),
-                               cs_windows_name(runs_on[i].newest));
+                               answer, cs_windows_name(runs_on.oldest),
+                               cs_windows_name(runs_on.newest));
     }
     outline->sql_version = versions[i];
     return nullptr;
