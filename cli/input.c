@@ -7,10 +7,23 @@
 #include "cli/warnings.h"
 #include "scenarios/src/reader/design/targets.h"
 
+/* At most so many limits are in the targets, besides the first of each. */
+static size_t total_length(const char *const *texts, size_t count)
+{
+    size_t length = 0;
+    for (size_t i = 0; i < count; i++) {
+        length += strlen(texts[i]);
+    }
+    return length;
+}
+
 bool cs_targets_check(const struct cs_args *args)
 {
     size_t count = 0;
     const char *const *targets = cs_args_values(args, "target", &count);
+    struct cs_target_part *parts = CS_NEW_ARRAY(args->arena, struct cs_target_part,
+                                                total_length(targets, count) + 1);
+    size_t n_parts = 0;
     for (size_t i = 0; i < count; i++) {
         const char *equals = strchr(targets[i], '=');
         if (equals == nullptr || equals == targets[i] || equals[1] == '\0') {
@@ -20,18 +33,13 @@ bool cs_targets_check(const struct cs_args *args)
                                  targets[i]);
             return false;
         }
+        n_parts += cs_target_parts(args->arena, targets[i], parts + n_parts);
     }
-    return true;
-}
-
-/* At most so many limits are in the targets, besides the first of each. */
-static size_t total_length(const char *const *texts, size_t count)
-{
-    size_t length = 0;
-    for (size_t i = 0; i < count; i++) {
-        length += strlen(texts[i]);
+    const char *clash = cs_target_parts_clash(args->arena, parts, n_parts);
+    if (clash != nullptr) {
+        (void)cs_usage_error(args, "--target: %s", clash);
     }
-    return length;
+    return clash == nullptr;
 }
 
 struct cs_load_options cs_load_options_of(const struct cs_args *args)

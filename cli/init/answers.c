@@ -165,7 +165,8 @@ static void put_exceptions_last(struct cs_target_part *parts, size_t count)
     }
 }
 
-const char *cs_first_targets_json(struct cs_arena *arena, const char *service, const char *text)
+const char *cs_first_targets_json(struct cs_arena *arena, const char *service, const char *text,
+                                  const char **wrong)
 {
     struct cs_target_part *parts = CS_NEW_ARRAY(arena, struct cs_target_part, strlen(text) + 2);
     size_t n = 0;
@@ -180,7 +181,9 @@ const char *cs_first_targets_json(struct cs_arena *arena, const char *service, c
         at += length;
     }
     put_exceptions_last(parts, n);
-    return n == 0 ? nullptr : targets_json(arena, parts, n);
+    *wrong = n == 0 ? "expected a target, such as 5m or Log in=5m"
+                    : cs_target_parts_clash(arena, parts, n);
+    return *wrong != nullptr ? nullptr : targets_json(arena, parts, n);
 }
 
 const char *cs_first_take_targets(struct cs_arena *arena, struct cs_first *first,
@@ -190,9 +193,9 @@ const char *cs_first_take_targets(struct cs_arena *arena, struct cs_first *first
     if (strcmp(answer, "none") == 0) {
         return nullptr;
     }
-    first->targets = cs_first_targets_json(arena, cs_first_service(first), answer);
-    const char *wrong = first->targets == nullptr ? "expected a target, such as 5m or Log in=5m"
-                                                  : check_written(arena, first);
+    const char *wrong = nullptr;
+    first->targets = cs_first_targets_json(arena, cs_first_service(first), answer, &wrong);
+    wrong = wrong != nullptr ? wrong : check_written(arena, first);
     if (wrong == nullptr) {
         cs_first_note_option(arena, first, "target", answer);
     }

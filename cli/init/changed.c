@@ -91,15 +91,24 @@ static int apply_table(const struct cs_args *args, const struct cs_first *first,
 static int add_targets(const struct cs_args *args, const char *text, struct cs_changed_design *made)
 {
     struct cs_arena *arena = args->arena;
+    const char *wrong = nullptr;
     const char *json = cs_first_targets_json(arena, cs_tested_of(arena, made->design)->service,
-                                             text);
+                                             text, &wrong);
     if (json == nullptr) {
-        return cs_usage_error(args, "--target: expected a target, such as 5m or Log in=5m");
+        return cs_usage_error(args, "--target: %s", wrong);
     }
     struct cs_edit edit;
     cs_edit_open(&edit, arena, made->source, CS_NO_CHANGES, made->design);
     cs_edit_remove(edit.root, strcmp(text, "none") == 0 ? "Targets" : "");
-    cs_edit_set_targets(&edit, strcmp(text, "none") == 0 ? nullptr : json);
+    const char *replaced = cs_edit_set_targets(&edit, strcmp(text, "none") == 0 ? nullptr : json);
+    if (replaced != nullptr && cs_args_has(args, "from")) {
+        const char **notes = CS_NEW_ARRAY(arena, const char *, made->n_notes + 1);
+        for (size_t i = 0; i < made->n_notes; i++) {
+            notes[i] = made->notes[i];
+        }
+        notes[made->n_notes++] = replaced;
+        made->notes = notes;
+    }
     struct cs_text out = {};
     cs_tree_save(edit.root, nullptr, &out);
     cs_edit_close(&edit);

@@ -35,8 +35,9 @@ void cs_first_note_option(struct cs_arena *arena, struct cs_first *first, const 
                           const char *value);
 
 /* "5m", which is of `service`, or "Log in=5m, 99.9%; Recording=0s", as the "Targets" of a design.
- * NULL if the text has none. */
-const char *cs_first_targets_json(struct cs_arena *arena, const char *service, const char *text);
+ * NULL if the text has none or repeats a limit; `wrong` then says so. */
+const char *cs_first_targets_json(struct cs_arena *arena, const char *service, const char *text,
+                                  const char **wrong);
 
 /* ---- scenario.c ---- */
 

@@ -57,8 +57,9 @@ cJSON *cs_edit_add(struct cs_edit *edit, cJSON *object, const char *key, const c
 void cs_edit_copy(struct cs_edit *edit, cJSON *object, const char *key, const cJSON *value);
 
 /* Gives the design the limits of `targets`, a JSON object like "Targets". Each replaces only the
- * same limit of its service. NULL changes nothing. */
-void cs_edit_set_targets(struct cs_edit *edit, const char *targets);
+ * same limit of its service. NULL changes nothing. Returns sentences that name the limits which had
+ * another value, in the edit's arena; NULL if none had. */
+const char *cs_edit_set_targets(struct cs_edit *edit, const char *targets);
 
 /* The member, an object or a list, which is made if it is missing. */
 cJSON *cs_edit_object(struct cs_edit *edit, cJSON *object, const char *key);

@@ -6,6 +6,7 @@
 #include "models/design/protection.h"
 #include "scenarios/src/reader/numbers.h"
 #include "scenarios/src/reader/scenario.h"
+#include "sim/base/map.h"
 #include "sim/base/spelling.h"
 
 void cs_client_names_init(struct cs_name_index *names, struct cs_arena *arena,
@@ -761,6 +762,25 @@ size_t cs_target_parts(struct cs_arena *arena, const char *text, struct cs_targe
         text += length + strspn(text + length, "; ");
     }
     return count;
+}
+
+const char *cs_target_parts_clash(struct cs_arena *arena, const struct cs_target_part *parts,
+                                  size_t count)
+{
+    struct cs_map *seen = cs_map_new(arena, 0);
+    for (size_t i = 0; i < count; i++) {
+        const struct cs_target_part *it = &parts[i];
+        const char *key = cs_arena_printf(
+            arena, "%s %s", folded(arena, it->service, strlen(it->service)), it->member);
+        const int64_t earlier = cs_map_find(seen, key, -1);
+        if (earlier >= 0) {
+            return cs_arena_printf(arena,
+                                   "%s has two values for %s, \"%s\" and \"%s\": give only one",
+                                   it->service, it->member, parts[earlier].limit, it->limit);
+        }
+        cs_map_put(seen, key, (int64_t)i);
+    }
+    return nullptr;
 }
 
 size_t cs_target_changes(struct cs_arena *arena, const char *text, const char **changes)

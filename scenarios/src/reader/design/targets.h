@@ -35,7 +35,11 @@ struct cs_target_part {
  * has room for as many as the text has characters. */
 size_t cs_target_parts(struct cs_arena *arena, const char *text, struct cs_target_part *parts);
 
-/* The same as changes, as for --set. `changes` has the same room. */
+/* Why these limits can't be given together, without a full stop; NULL if they can. */
+const char *cs_target_parts_clash(struct cs_arena *arena, const struct cs_target_part *parts,
+                                  size_t count);
+
+/* The limits of the text as changes, as for --set. `changes` has the same room. */
 size_t cs_target_changes(struct cs_arena *arena, const char *text, const char **changes);
 
 #endif

@@ -1,0 +1,46 @@
+/* No limit of a target is dropped without a word. */
+#include <criterion/criterion.h>
+
+#include "tests/cli/support.h"
+
+#define INIT "@ init design a.json --template xprotect "
+
+Test(limits_kept, every_command_refuses_a_limit_that_is_given_twice)
+{
+    static const char *const commands[] = {"init design",
+                                           "init design --from a.json",
+                                           "init scenario --template xprotect",
+                                           "run a.json --fault 'PowerLoss N1'",
+                                           "weak-points a.json",
+                                           "campaign a.json",
+                                           "assess a.json"};
+    static const char *const targets[] = {
+        "--target 'Log in=5m, 10m'",
+        "--target 'Log in=server 5m' --target 'log in=9m after a node failure'",
+        "--target 'Log in=99.99% per year' --target 'Log in=98% per month'"};
+    expect_status(INIT, 0);
+    for (size_t c = 0; c < CS_LEN(commands); c++) {
+        for (size_t t = 0; t < CS_LEN(targets); t++) {
+            expect_that(formatted("@ %s %s", commands[c], targets[t]), .status = 2, .is = "",
+                        .says = {"--target: ", " in has two values for "});
+        }
+    }
+}
+
+Test(limits_kept, a_changed_design_names_the_limit_that_it_loses)
+{
+    expect_status(INIT "--target 'Recording=data loss 0s after a server failure'", 0);
+    expect_has(
+        "@ init design b.json --from a.json --target 'Recording=data loss 1h' | tr -s ' \\n' ' '",
+        0, "The limit DataLoss of Recording was 0s after Node failures, and is now 1h.");
+    expect_is("jq -c .Targets b.json", 0, "{\"Recording\":{\"DataLoss\":\"1h\"}}\n");
+    expect_lacks("@ init design c.json --from a.json --target 'Recording=2m' 2>&1; cat c.json", 0,
+                 "DataLossAfter", "The limit");
+}
+
+Test(limits_kept, a_lone_availability_stays_beside_a_new_limit)
+{
+    expect_is(INIT ">o; jq '.Targets = {\"Log in\": \"99.9%\"}' a.json >b.json; "
+                   "@ init design --from b.json --target 'Log in=5m' | jq -c .Targets",
+              0, "{\"Log in\":{\"Availability\":\"99.9%\",\"LongestOutage\":\"5m\"}}\n");
+}
