@@ -97,9 +97,9 @@ const struct cs_format *cs_format_for(const char *path, enum cs_result_kind of)
 {
     const struct cs_format *best = nullptr;
     for (const struct cs_format *format = cs_formats; format->ending != nullptr; format++) {
-        /* "x.budget.pdf" is no report of a run, but "budget.pdf" may be one of anything. */
+        /* "outages.csv" is short for "x.outages.csv", but "timeline.pdf" is a report's name. */
         bool is_bare = (format->of & (int)of) != 0 && format->content != CS_CONTENT_MAIN &&
-                       is_same(name_of(path), format->ending + 1);
+                       format->type != CS_FILE_PDF && is_same(name_of(path), format->ending + 1);
         if ((is_bare || cs_format_fits(path, format->ending)) &&
             (best == nullptr || strlen(format->ending) > strlen(best->ending))) {
             best = format;

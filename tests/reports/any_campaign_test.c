@@ -381,6 +381,7 @@ Test(campaign_result, the_longer_ending_decides_and_only_what_can_be_made)
     cr_expect(cs_format_for("a.timeline.svg", CS_OF_CAMPAIGN) == nullptr);
     cr_expect(cs_format_for("a.budget.pdf", CS_OF_RUN) == nullptr);
     cr_expect(cs_format_is_document(cs_format_for("budget.pdf", CS_OF_RUN)));
+    cr_expect(cs_format_is_document(cs_format_for("timeline.pdf", CS_OF_RUN)));
 }
 
 /* Each row has as many cells as the first. */
