@@ -254,7 +254,8 @@ const struct cs_command cs_command_run = {
     .text =
         "Durations such as the start of a service vary at random, so one run is one of many "
         "possible results. By default, the scenario is run 100 times with different random "
-        "numbers. The result tells the run nearest to the median outage, and shows the typical "
+        "numbers. The result tells a run with the most frequent outcome and its median outage, and "
+        "shows the typical "
         "range. If the first run fails an expectation or rule, it is told instead. Scenarios with "
         "very many events and no target are repeated less often. --runs 1 turns this off.\n"
         "With --fault, the file is a design. `clustersim faults FILE --details` lists the "

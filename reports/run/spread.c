@@ -168,6 +168,12 @@ static int by_time(const void *a, const void *b)
                                    : left->lasts - right->lasts;
 }
 
+/* Some of the runs, at least one, in ascending order. */
+struct runs {
+    size_t *numbers;
+    size_t count;
+};
+
 /* What decides which service a typical run is chosen by. */
 struct weighed {
     const struct cs_spread_service *service;
@@ -179,9 +185,13 @@ struct weighed {
 
 /* A target that only some runs miss, by an outage that the others lack, is about those runs. */
 static struct weighed weigh(const struct cs_spread *spread, const struct cs_judgement *judgement,
-                            const struct cs_spread_service *service, size_t count)
+                            const struct cs_spread_service *service, struct runs runs)
 {
-    struct cs_spread_time *sorted = CS_COPY_ARRAY(spread->arena, service->times, count);
+    size_t count = runs.count;
+    struct cs_spread_time *sorted = CS_NEW_ARRAY(spread->arena, struct cs_spread_time, count);
+    for (size_t i = 0; i < count; i++) {
+        sorted[i] = service->times[runs.numbers[i]];
+    }
     qsort(sorted, count, sizeof *sorted, by_time);
     bool misses = false, fails = false;
     for (size_t i = 0; i < judgement->expectation_count; i++) {
@@ -222,14 +232,16 @@ static cs_time count_unusual(const struct weighed *all, size_t count, size_t run
     return unusual;
 }
 
-static size_t nearest_run(const struct cs_spread *spread, const struct weighed *all, size_t count,
-                          bool only_regular)
+/* SIZE_MAX if no run qualifies. */
+static size_t nearest_run(const struct cs_spread *spread, const struct weighed *all,
+                          struct runs runs, bool only_regular)
 {
-    size_t best = count;
-    for (size_t i = 0; i < count; i++) {
-        cs_time nearer = best == count ? 1
-                                       : count_unusual(all, spread->n_services, best) -
-                                             count_unusual(all, spread->n_services, i);
+    size_t best = SIZE_MAX;
+    for (size_t k = 0; k < runs.count; k++) {
+        const size_t i = runs.numbers[k];
+        cs_time nearer = best == SIZE_MAX ? 1
+                                          : count_unusual(all, spread->n_services, best) -
+                                                count_unusual(all, spread->n_services, i);
         for (const struct weighed *it = all; nearer == 0 && it < all + spread->n_services; it++) {
             nearer = llabs(it->service->times[best].out - it->median) -
                      llabs(it->service->times[i].out - it->median);
@@ -239,18 +251,79 @@ static size_t nearest_run(const struct cs_spread *spread, const struct weighed *
     return best;
 }
 
-size_t cs_spread_typical(const struct cs_spread *spread, const struct cs_report *own, size_t count)
+/* The services, the most important first. */
+static const struct weighed *weigh_all(const struct cs_spread *spread,
+                                       const struct cs_judgement *judgement, struct runs runs)
 {
     struct weighed *all = CS_NEW_ARRAY(spread->arena, struct weighed, spread->n_services + 1);
     for (size_t s = 0; s < spread->n_services; s++) {
-        all[s] = weigh(spread, own->judgement, &spread->services[s], count);
+        all[s] = weigh(spread, judgement, &spread->services[s], runs);
     }
     qsort(all, spread->n_services, sizeof *all, by_importance);
-    const size_t best = nearest_run(spread, all, count, true);
+    return all;
+}
+
+/* SIZE_MAX if none is regular. */
+static size_t median_run(const struct cs_spread *spread, const struct weighed *all,
+                         struct runs runs)
+{
+    const size_t best = nearest_run(spread, all, runs, true);
     /* The result is bad anyway, so a run that fails an expectation may tell why. */
-    const bool is_far = best < count && spread->n_services > 0 && all->fails &&
+    const bool is_far = best != SIZE_MAX && all->fails &&
                         2 * all->service->times[best].out < all->median;
-    return is_far ? nearest_run(spread, all, count, false) : best;
+    return is_far ? nearest_run(spread, all, runs, false) : best;
+}
+
+/* An outcome is whether the planned work was done, and which services were back at the end. */
+static bool has_same_outcome(const struct cs_spread *spread, size_t a, size_t b)
+{
+    bool is_same = spread->ends[a].undone == spread->ends[b].undone;
+    for (size_t s = 0; is_same && s < spread->n_services; s++) {
+        is_same = spread->services[s].times[a].lasts == spread->services[s].times[b].lasts;
+    }
+    return is_same;
+}
+
+/* The runs with the most frequent outcome. If `first` misses its target, only its outages count. */
+static struct runs usual_runs(const struct cs_spread *spread, const struct weighed *first,
+                              size_t count)
+{
+    struct outcome {
+        size_t run, times;
+    } *outcomes = CS_NEW_ARRAY(spread->arena, struct outcome, count + 1);
+    const struct outcome *most = outcomes;
+    for (size_t i = 0; i < count; i++) {
+        if (!first->fails || first->service->times[i].out > 0) {
+            struct outcome *it = outcomes;
+            while (it->times > 0 && !has_same_outcome(spread, it->run, i)) {
+                it++;
+            }
+            *it = (struct outcome){i, it->times + 1};
+            most = it->times > most->times ? it : most;
+        }
+    }
+    struct runs usual = {CS_NEW_ARRAY(spread->arena, size_t, count), 0};
+    for (size_t i = 0; i < count; i++) {
+        if (has_same_outcome(spread, most->run, i)) {
+            usual.numbers[usual.count++] = i;
+        }
+    }
+    return usual;
+}
+
+size_t cs_spread_typical(const struct cs_spread *spread, const struct cs_report *own, size_t count)
+{
+    const struct runs every = {CS_NEW_ARRAY(spread->arena, size_t, count), count};
+    for (size_t i = 0; i < count; i++) {
+        every.numbers[i] = i;
+    }
+    const struct weighed *all = weigh_all(spread, own->judgement, every);
+    const struct runs usual = usual_runs(spread, all, count);
+    size_t best = usual.count == count
+                      ? SIZE_MAX
+                      : median_run(spread, weigh_all(spread, own->judgement, usual), usual);
+    best = best == SIZE_MAX ? median_run(spread, all, every) : best;
+    return best == SIZE_MAX ? count : best;
 }
 
 void cs_spread_close(struct cs_spread *spread, size_t count)

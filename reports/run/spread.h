@@ -55,9 +55,9 @@ struct cs_spread *cs_spread_new(struct cs_arena *arena, const struct cs_report *
  * of `run` is kept. */
 void cs_spread_take(struct cs_spread *spread, size_t number, const struct cs_report *run);
 
-/* The typical one of the first `count` runs: among the regular ones, that nearest to the median
- * downtime of the most important service, or else of the next. `count` if none is regular. Call it
- * before cs_spread_close. */
+/* The typical one of the first `count` runs: among the regular ones with the most frequent outcome,
+ * that nearest to their median downtime of the most important service, or else of the next. `count`
+ * if none is regular. Call it before cs_spread_close. */
 size_t cs_spread_typical(const struct cs_spread *spread, const struct cs_report *own, size_t count);
 
 /* The report is of this run from now on. Call it before cs_spread_close. */

@@ -11,11 +11,14 @@
 
 static bool is_pause(const struct cs_action_spec *action)
 {
-    return action->verb == CS_V_SUSPEND_MONITORING || action->verb == CS_V_RESUME_MONITORING;
+    return action->verb == CS_V_SUSPEND_MONITORING || action->verb == CS_V_RESUME_MONITORING ||
+           ((action->verb == CS_V_SUSPEND_CLUSTER_NODE ||
+             action->verb == CS_V_RESUME_CLUSTER_NODE) &&
+            action->flags == 0);
 }
 
 /* The place of the scenario's one run of the Server Configurator on a node, if it does nothing else
- * but pause the monitoring; else CS_NONE. */
+ * but pause the monitoring or, without a drain, a node; else CS_NONE. */
 static int configurator_of(const struct cs_scenario *scenario)
 {
     int found = CS_NONE;

@@ -209,3 +209,35 @@ Test(spread, ctrl_c_leaves_the_runs_that_were_made)
     cr_expect(strstr(outcome->err, " of 10000 runs were made") != nullptr, "%s", outcome->err);
     free(outcome);
 }
+
+/* Writes s.json: the Server Configurator runs after a drain of the other node. */
+#define AFTER_DRAIN                                                                                \
+    "jq -n '{design: \"" CS_SOURCE_DIR                                                             \
+    "/scenarios/designs/xprotect.json\", until: \"80m\", actions: ["                               \
+    "{at: \"10m\", do: \"Suspend-ClusterNode\", node: \"Cluster1\", drain: true}, "                \
+    "{at: \"20m\", do: \"Configure-Server\", node: \"Cluster2\", mayHaveNoEffect: true}]}' "       \
+    ">s.json; "
+
+/* About 1 in 10 runs keeps the change, and its outage can be the median of all. */
+Test(spread, the_reported_run_has_the_most_frequent_outcome)
+{
+    expect_is(AFTER_DRAIN
+              "for seed in $(seq 60); do @ run s.json --seed $seed --runs 7 --json; done | "
+              "jq -sc 'map(.spread.outcomes) | [all(.[0].asThisRun), any(length > 1)]'",
+              0, "[true,true]\n");
+}
+
+Test(spread, a_change_that_is_lost_beside_a_paused_node_is_the_headline)
+{
+    expect_has(AFTER_DRAIN "@ run s.json --json | jq -r '.summary | .headline, .sentence'", 0,
+               "A configuration change is lost", "An administrator pauses Cluster1",
+               "Pausing a node does not pause the cluster's control");
+}
+
+Test(spread, the_failover_limit_names_what_the_guide_says_differently)
+{
+    expect_has("@ run " CS_SOURCE_DIR
+               "/scenarios/xprotect/xp-six-hour-threshold.json --runs 1 --json | "
+               "jq -r .summary.sentence",
+               0, "again. Here Windows differs from page 5");
+}

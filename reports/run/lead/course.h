@@ -58,6 +58,7 @@ struct cs_occasion {
     const char *name; /* the target of `actions`, for use in a sentence; NULL if there is none */
     enum cs_configuring configuring;
     bool is_in_turn;     /* several machines lose power, and each is back before the next does */
+    const char *paused;  /* the node that was paused before a configuration change; NULL: none */
     bool is_change_lost; /* the Server Configurator gave up */
 };
 

@@ -233,9 +233,10 @@ static struct cs_occasion of_faults(const struct cs_story *story, struct cs_reco
  * that change; else the number of actions. */
 static size_t place_of_change(struct cs_records actions)
 {
-    static const enum cs_verb_id around[] = {CS_V_STOP_CLUSTER_RESOURCE,
-                                             CS_V_START_CLUSTER_RESOURCE, CS_V_SET_PROPERTY,
-                                             CS_V_SUSPEND_MONITORING, CS_V_RESUME_MONITORING};
+    static const enum cs_verb_id around[] = {
+        CS_V_STOP_CLUSTER_RESOURCE, CS_V_START_CLUSTER_RESOURCE, CS_V_SET_PROPERTY,
+        CS_V_SUSPEND_MONITORING,    CS_V_RESUME_MONITORING,      CS_V_SUSPEND_CLUSTER_NODE,
+        CS_V_RESUME_CLUSTER_NODE};
     size_t place = actions.count;
     for (size_t i = 0; i < actions.count; i++) {
         const enum cs_verb_id verb = cs_verb_named(actions.list[i]->what);
@@ -273,6 +274,19 @@ static enum cs_configuring way_of(const struct cs_story *story, struct cs_record
     return way;
 }
 
+static const char *node_paused_before(struct cs_records actions, const struct cs_record *change)
+{
+    const char *node = nullptr;
+    for (const struct cs_record *const *it = actions.list; *it != change; it++) {
+        if (cs_is_verb((*it)->what, CS_V_SUSPEND_CLUSTER_NODE)) {
+            node = cs_story_name((*it)->object);
+        } else if (cs_is_verb((*it)->what, CS_V_RESUME_CLUSTER_NODE)) {
+            node = nullptr;
+        }
+    }
+    return node;
+}
+
 static struct cs_occasion of_work(const struct cs_story *story, struct cs_records actions)
 {
     struct cs_occasion found = {.situation = CS_SITUATION_MAINTENANCE};
@@ -284,6 +298,7 @@ static struct cs_occasion of_work(const struct cs_story *story, struct cs_record
                                      .actions = {&actions.list[place], 1},
                                      .name = cs_story_name(change->object),
                                      .configuring = way_of(story, actions, change),
+                                     .paused = node_paused_before(actions, change),
                                      .is_change_lost = idle.count > 0};
         /* A change that is lost for any other reason is reported as ordinary planned work. */
         const bool is_told = !found.is_change_lost || found.configuring == CS_CONFIGURING_WATCHED;

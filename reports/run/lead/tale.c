@@ -11,6 +11,7 @@
 #include "reports/story/infrastructure.h"
 #include "reports/story/replicas.h"
 #include "reports/story/until.h"
+#include "vocabulary/software.h"
 
 #define FILLED(report, text, ...)                                                                  \
     CS_FILLED((report)->story->arena, (report)->story->language, (text), __VA_ARGS__)
@@ -34,8 +35,12 @@ static void say_configuring(const struct cs_summary *summary, struct cs_text *ou
         [CS_CONFIGURING_WATCHED] = CS_T_TALE_CONFIGURES_WATCHED,
         [CS_CONFIGURING_PAUSED] = CS_T_TALE_CONFIGURES_PAUSED};
     const struct cs_occasion *occasion = &summary->course.occasion;
-    SAY(out, summary->report, texts[occasion->configuring], {"name", occasion->name});
-    if (occasion->configuring == CS_CONFIGURING_WATCHED) {
+    const bool is_watched = occasion->configuring == CS_CONFIGURING_WATCHED;
+    SAY(out, summary->report,
+        is_watched && occasion->paused != nullptr ? CS_T_TALE_CONFIGURES_NODE_PAUSED
+                                                  : texts[occasion->configuring],
+        {"name", occasion->name}, {"node", occasion->paused});
+    if (is_watched) {
         cs_say_sentence(out,
                         fixed(summary->report, occasion->is_change_lost ? CS_T_TALE_CHANGE_LOST
                                                                         : CS_T_TALE_CHANGE_LUCKY));
@@ -304,6 +309,13 @@ static bool follows_repair(const struct cs_summary *summary, const struct cs_sta
     return is_like(delay, CS_B_RETRY) && repair != nullptr && delay->seq > repair->seq;
 }
 
+/* Whether the program that crashes is the one whose failover limit the guide describes. */
+static bool is_management_server(const struct cs_summary *summary)
+{
+    return strstr(summary->course.occasion.name, cs_component_types[CS_C_MANAGEMENT_SERVER].name) !=
+           nullptr;
+}
+
 static void say_delays(const struct cs_summary *summary, struct cs_text *out)
 {
     const bool has_limit = summary->course.kind == CS_COURSE_LIMIT &&
@@ -316,6 +328,9 @@ static void say_delays(const struct cs_summary *summary, struct cs_text *out)
                              (is_like(it, CS_B_FAULT) && has_fault_of(out, it)) ||
                              follows_repair(summary, it);
         cs_say_sentence(out, is_told ? nullptr : without_echo(out, it->text));
+        if (has_limit && !is_told && is_like(it, CS_B_RETRY) && is_management_server(summary)) {
+            cs_say_sentence(out, fixed(summary->report, CS_T_TALE_RETRY_UNLIKE_GUIDE));
+        }
     }
 }
 
