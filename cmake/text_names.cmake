@@ -4,7 +4,7 @@
 cmake_minimum_required(VERSION 4.4)
 set(ROOM 256)  # numbers for each table, so that a new text renumbers no other table
 
-set(first 0)
+set(first 1)  # 0 is CS_TEXT_UNSET
 set(includes "")
 set(tables "")
 foreach(table IN LISTS TABLES)

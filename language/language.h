@@ -17,8 +17,8 @@
 #include "sim/base/text.h"
 #include "vocabulary/verbs.h"
 
-/* The number of a text. Numbers are below CS_FIXED_TEXTS, which stands for no text. */
-enum cs_fixed_text : int { CS_FIXED_TEXTS = CS_TEXT_NUMBERS };
+/* The number of a text. It lies between these two values, which both stand for no text. */
+enum cs_fixed_text : int { CS_TEXT_UNSET, CS_FIXED_TEXTS = CS_TEXT_NUMBERS };
 
 /* What a verb of scenarios does, as a sentence; its holes are described in english/actions.def. */
 struct cs_told_action_text {

@@ -16,7 +16,7 @@ try() {
     if output=$("$@" --seed "$seed" 2>&1); then
         echo "holds: $* --seed $seed"
     else
-        printf 'VIOLATED: %s\n%s\n' "$* --seed $seed" "$(tail -n 40 <<<"$output")"
+        printf 'VIOLATED: %s\n%s\n' "$* --seed $seed" "$(head -n 30 <<<"$output")"
         return 1
     fi
 }

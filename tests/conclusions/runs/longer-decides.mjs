@@ -28,6 +28,7 @@ export function longerDecides({ program, scenario, run }, expect) {
         program.write(`${name}.json`, { ...scenario, actions, expect: wanted });
         const results = LONGER.map(until =>
             program.json(['run', `${name}.json`, '--runs', '1', '--until', until]));
-        expect(!results.every(result => asksForLonger(program, result)), 'no longer time decides it', ...results);
+        expect(!results.every(result => asksForLonger(program, result)),
+            'no longer time decides it', ...results);
     }
 }

@@ -73,7 +73,8 @@ function checkHeadline(harms, { program, run }, expect) {
             const isNamed = headline.includes(familyOf(subject)) || headline.includes(` ${worst.length} `);
             return isNamed && (amount < 0 || statesSpan(headline, amount));
         }
-        return lasts ? program.says(headline, ' still ', ' until ', 'not return') : statesSpan(headline, amount);
+        return lasts ? program.says(headline, ' still ', ' until ', 'not return')
+            : statesSpan(headline, amount);
     });
     expect(worst.length === 0 || isSaid, `headline: "${headline}" lacks ${JSON.stringify(worst[0])}`);
 }
@@ -91,11 +92,14 @@ function checkAllClears(harms, { program, run: { result: { summary, table }, tra
         deny(summary.notAffected.split(', ').includes(name), `${name} is not affected`);
         deny(table.some((/** @type {Json} */ row) => row.id === subject && !row.affected), 'not affected');
         deny(what === 'data' && summary.tone !== 'bad', 'no bad tone');
-        deny(what === 'video' && program.says(text, 'Recording continues', 'no video is lost'), 'all is recorded');
+        deny(what === 'video' && program.says(text, 'Recording continues', 'no video is lost'),
+            'all is recorded');
         if (OUTAGES.includes(what)) {
             deny(summary.finalState === 'uninterrupted' ||
-                program.says(text, 'No service is interrupted', 'No role is interrupted'), 'no interruption');
-            deny(lasts && (program.says(text, 'All services') || summary.finalState !== 'still-out'), 'recovered');
+                program.says(text, 'No service is interrupted', 'No role is interrupted'),
+            'no interruption');
+            deny(lasts && (program.says(text, 'All services') || summary.finalState !== 'still-out'),
+                'recovered');
             deny(backs.some(({ t_us }) => intervals.some(([from, to]) => from <= t_us && t_us < to)),
                 'all are available');
             deny(summary.finalState === 'recovered' &&
