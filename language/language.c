@@ -1,5 +1,6 @@
 #include "language/language.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "language/english/all.h"
@@ -181,7 +182,12 @@ static const char *filling_of(const char *open, const struct cs_hole *holes, siz
 {
     const char *name = hole_name(open);
     const char *filling = text_of(holes, count, name, strcspn(name, ":}"));
-    CS_ASSERT(filling != nullptr);
+    if (filling == nullptr) {
+        char fact[160];
+        (void)snprintf(fact, sizeof fact, "the code fills the first placeholder of \"%.100s\"",
+                       open);
+        cs_assert_failed(fact, __FILE__, __LINE__);
+    }
     return filling;
 }
 

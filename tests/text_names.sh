@@ -32,6 +32,8 @@ sed -i 's/^\(TEXT([A-Z_]*, "\)/\1Other words. /' "$copy/common.def"
 expect_replaced "" "another wording"
 sed -i '0,/^TEXT/s//TEXT(A_NEW_ONE, "A new sentence.")\n&/' "$copy/common.def"
 expect_replaced common.h "a new sentence"
+echo 'TEXT(A_NEW_ONE, "Again.")' >>"$copy/lead.def"
+[[ $(generate 2>&1 | xargs) == *"in common.def and in lead.def"* ]] || fail "a name that is used twice is accepted"
 printf 'TEXT(MORE_%d, "More.")\n' {1..256} >>"$copy/common.def"
 [[ $(generate 2>&1 | xargs) == *"Split it"* ]] || fail "a table that is too large is accepted"
 
