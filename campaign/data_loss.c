@@ -48,8 +48,9 @@ struct cs_loss_rate cs_hazard_loss_rate(const struct cs_design *design,
                                         const struct cs_service_target *target,
                                         const struct cs_hazard *hazard)
 {
-    if (target->loss_after != 0 &&
-        !cs_limits_loss_after(target, cs_hazard_failure_type(design, hazard))) {
+    const struct cs_loss_limit *limit = cs_loss_limit_after(target,
+                                                            cs_hazard_failure_type(design, hazard));
+    if (limit == nullptr) {
         return (struct cs_loss_rate){0};
     }
     const struct cs_data_loss loss = cs_data_loss_after(design, target, hazard->steps,
@@ -57,16 +58,15 @@ struct cs_loss_rate cs_hazard_loss_rate(const struct cs_design *design,
     double rate = loss.most > 0 || loss.is_unknown
                       ? rate_of(design, hazard) * share_of(design, target, hazard)
                       : 0.0;
-    struct cs_loss_rate found = {.is_tested = rate > 0.0 ||
-                                              (target->loss_after != 0 && !hazard->never),
+    struct cs_loss_rate found = {.is_tested = rate > 0.0 || (limit->after != 0 && !hazard->never),
                                  .is_unknown = rate > 0.0 && loss.is_unknown};
     if (loss.most == CS_TIME_MAX) {
         found.destroyed = rate;
-    } else if (loss.most > target->data_loss && loss.most == loss.forced) {
+    } else if (loss.most > limit->most && loss.most == loss.forced) {
         found.restored = rate_of(design,
                                  hazard); /* whether or not the disks survive; it is simulated */
-    } else if (loss.most > target->data_loss) { /* it comes at any time between two backups */
-        rate *= 1.0 - (double)target->data_loss / (double)loss.most;
+    } else if (loss.most > limit->most) { /* it comes at any time between two backups */
+        rate *= 1.0 - (double)limit->most / (double)loss.most;
         *(restores(hazard) ? &found.restored : &found.destroyed) = rate;
     }
     const struct cs_split_loss split = cs_split_loss_after(design, target, hazard->steps,

@@ -123,19 +123,20 @@ struct cs_campaign *cs_campaign_new(struct cs_arena *arena, const struct cs_scen
     return campaign;
 }
 
-static bool has_periods(const struct cs_measures *m, int service)
+static bool has_periods(const struct cs_measures *m, int slot)
 {
-    return m->targets[service] != nullptr && m->targets[service]->availability > 0;
+    const struct cs_service_target *target = m->targets[slot / CS_PERIODS];
+    return target != nullptr && target->uptimes[slot % CS_PERIODS].ppm > 0;
 }
 
 static struct cs_period_counts **new_periods(struct cs_arena *arena, const struct cs_measures *m)
 {
+    const int slots = m->n_services * CS_PERIODS;
     struct cs_period_counts **all = nullptr;
-    for (int s = 0; s < m->n_services; s++) {
+    for (int s = 0; s < slots; s++) {
         if (has_periods(m, s)) {
-            all = all != nullptr
-                      ? all
-                      : CS_NEW_ARRAY(arena, struct cs_period_counts *, (size_t)m->n_services);
+            all = all != nullptr ? all
+                                 : CS_NEW_ARRAY(arena, struct cs_period_counts *, (size_t)slots);
             all[s] = CS_NEW(arena, struct cs_period_counts);
         }
     }
@@ -145,11 +146,11 @@ static struct cs_period_counts **new_periods(struct cs_arena *arena, const struc
 static struct cs_period_clock *new_clocks(struct cs_arena *arena, const struct cs_measures *m,
                                           cs_time replication)
 {
-    struct cs_period_clock *all = CS_NEW_ARRAY(arena, struct cs_period_clock,
-                                               (size_t)m->n_services + 1);
-    for (int s = 0; s < m->n_services; s++) {
+    const int slots = m->n_services * CS_PERIODS;
+    struct cs_period_clock *all = CS_NEW_ARRAY(arena, struct cs_period_clock, (size_t)slots + 1);
+    for (int s = 0; s < slots; s++) {
         if (has_periods(m, s)) {
-            all[s].length = CS_YEAR / cs_periods_a_year(m->targets[s]->rule.period);
+            all[s].length = CS_YEAR / cs_periods_a_year(s % CS_PERIODS);
             all[s].whole = replication / all[s].length;
         }
     }

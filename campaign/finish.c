@@ -5,6 +5,7 @@
 #include "campaign/measure.h"
 #include "campaign/pooling.h"
 #include "campaign/subjects.h"
+#include "campaign/verdicts.h"
 #include "models/actions/hazards.h"
 #include "models/actions/ranges.h"
 #include "models/design/capacity.h"
@@ -12,6 +13,7 @@
 #include "sim/base/interval.h"
 #include "sim/base/real.h"
 
+#include <math.h>
 #include <string.h>
 
 constexpr int LENGTH_POINTS = 50;
@@ -444,8 +446,8 @@ int cs_campaign_headline(const struct cs_campaign *campaign)
     int strictest = CS_NONE;
     int64_t share = 0;
     for (int s = 0; s < m->n_services; s++) {
-        if (m->targets[s] != nullptr && m->targets[s]->availability > share) {
-            share = m->targets[s]->availability;
+        if (m->targets[s] != nullptr && cs_highest_uptime(m->targets[s]) > share) {
+            share = cs_highest_uptime(m->targets[s]);
             strictest = s;
         }
     }
@@ -524,11 +526,19 @@ static void describe_pool(const struct finish *f, const struct cs_server_pool *p
     }
 }
 
-static void add_periods(const struct finish *f, int place, struct cs_campaign_service *service)
+/* Makes the service's limit for that period the one that decides. */
+static void choose_uptime(struct cs_campaign_target *target, enum cs_period_kind period)
 {
-    if (service->target.availability <= 0.0) {
-        return;
-    }
+    const struct cs_uptime *it = &target->uptimes[period];
+    target->availability = (double)it->ppm / 1e6;
+    target->rule = it->rule;
+    target->periods = target->periods_of[period];
+    target->accepted[CS_CAMPAIGN_AVAILABILITY] = it->accepted;
+}
+
+static void estimate_periods(const struct finish *f, int place, struct cs_campaign_service *service)
+{
+    const enum cs_period_kind period = service->target.rule.period;
     if (!f->tally->knows_periods) {
         f->campaign_result->lacks_periods = true;
         return;
@@ -537,9 +547,33 @@ static void add_periods(const struct finish *f, int place, struct cs_campaign_se
     const int *members = cs_measures_members(f->campaign->measures, &place, &count);
     cs_periods_clear(f->periods);
     for (int i = 0; i < count; i++) {
-        cs_periods_merge(f->periods, f->tally->periods[members[i]]);
+        cs_periods_merge(f->periods, f->tally->periods[cs_period_slot(members[i], period)]);
     }
     cs_periods_estimate(f->arena, f->periods, count, f->campaign_result->level_ppm, service);
+    service->target.periods_of[period] = service->target.periods;
+}
+
+/* Of several availabilities, the one with the gravest verdict decides, and then the tightest. A
+ * miss that is accepted counts least, because it fails nothing. */
+static void add_uptimes(const struct finish *f, int place, struct cs_campaign_service *service)
+{
+    enum cs_period_kind deciding = CS_LONG_RUN;
+    double gravest = -1.0;
+    for (enum cs_period_kind period = 0; period < CS_PERIODS; period++) {
+        if (service->target.uptimes[period].ppm == 0) {
+            continue;
+        }
+        choose_uptime(&service->target, period);
+        estimate_periods(f, place, service);
+        const struct cs_estimate judged = cs_judged_downtime(service);
+        const double allowed = cs_allowed_downtime(service);
+        const double gravity = cs_result_gravity(cs_result_of_downtime(judged, allowed),
+                                                 service->target.uptimes[period].accepted) +
+                               judged.value / (judged.value + allowed);
+        deciding = gravity > gravest ? period : deciding;
+        gravest = fmax(gravity, gravest);
+    }
+    choose_uptime(&service->target, deciding);
 }
 
 static void add_service(const struct finish *f, int place)
@@ -571,7 +605,7 @@ static void add_service(const struct finish *f, int place)
     }
     cs_target_find(f->campaign, f->tally, service->n_classes > 0 ? nullptr : m->targets[s], from,
                    f->campaign_result->years, service);
-    add_periods(f, place, service);
+    add_uptimes(f, place, service);
 }
 
 static void add_subjects(const struct finish *f)

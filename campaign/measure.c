@@ -359,7 +359,7 @@ static unsigned judge(struct cs_observer *o, int service, cs_time length, cs_tim
     cs_charges_advance(charges, target, at);
     if (target->unstored != nullptr) {
         lose(o, service, charges->unstored - cs_gap_filled(target, charges->root),
-             target->data_loss);
+             cs_loss_allowed(target, charges->root));
     }
     const unsigned exceeded = cs_charges_exceeded(charges, target);
     const struct cs_design *design = o->w->design;
@@ -618,7 +618,8 @@ static void see_loss(struct cs_observer *o, const struct cs_record *r)
         for (int i = 0; target != nullptr && i < target->n_databases; i++) {
             if (strcmp(target->databases[i], r->subject) == 0 &&
                 cs_limits_loss_after(target, o->measures->types[o->causes[r->seq]])) {
-                lose(o, s, r->value < 0 ? CS_TIME_MAX : r->value, target->data_loss);
+                lose(o, s, r->value < 0 ? CS_TIME_MAX : r->value,
+                     cs_loss_allowed(target, o->measures->types[o->causes[r->seq]]));
             }
         }
     }
@@ -649,7 +650,8 @@ static void end_overwriting(struct cs_observer *o, int service, cs_time at)
     const struct cs_service_target *target = o->measures->targets[service];
     if (run->full_since > 0 && target != nullptr &&
         cs_limits_loss_after(target, o->measures->types[run->full_cause])) {
-        lose(o, service, counted(o, run->full_since, at), target->data_loss);
+        lose(o, service, counted(o, run->full_since, at),
+             cs_loss_allowed(target, o->measures->types[run->full_cause]));
     }
     run->full_since = 0;
 }

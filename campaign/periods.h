@@ -28,6 +28,12 @@ struct cs_period_clock {
     cs_time downtime; /* in the current period, so far */
 };
 
+/* The place of a service's counts and clock for the limit with this period. */
+static inline int cs_period_slot(int service, enum cs_period_kind period)
+{
+    return service * CS_PERIODS + period;
+}
+
 /* Adds an outage, which must not begin before the last one ended. */
 void cs_periods_add(struct cs_period_clock *clock, struct cs_period_counts *counts, cs_time from,
                     cs_time to);

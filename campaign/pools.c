@@ -24,13 +24,21 @@ struct finder {
 
 bool cs_is_same_target(const struct cs_service_target *a, const struct cs_service_target *b)
 {
-    return a == nullptr || b == nullptr
-               ? a == b
-               : a->availability == b->availability && cs_is_same_period_rule(a->rule, b->rule) &&
-                     a->longest_outage == b->longest_outage && a->data_loss == b->data_loss &&
-                     a->loss_after == b->loss_after &&
-                     memcmp(a->after, b->after, sizeof a->after) == 0 &&
-                     memcmp(&a->accepted, &b->accepted, sizeof a->accepted) == 0;
+    if (a == nullptr || b == nullptr) {
+        return a == b;
+    }
+    bool is = cs_are_same_uptimes(a->uptimes, b->uptimes) &&
+              cs_are_same_losses(&a->losses, &b->losses) &&
+              a->longest_outage == b->longest_outage &&
+              memcmp(a->after, b->after, sizeof a->after) == 0 &&
+              memcmp(&a->accepted, &b->accepted, sizeof a->accepted) == 0;
+    for (int i = 0; is && i < CS_PERIODS; i++) {
+        is = a->uptimes[i].accepted == b->uptimes[i].accepted;
+    }
+    for (int i = 0; is && i < a->losses.count; i++) {
+        is = a->losses.list[i].accepted == b->losses.list[i].accepted;
+    }
+    return is;
 }
 
 /* ---- What a server is like ---- */
@@ -298,7 +306,7 @@ static void add_type(struct finder *f, int first, int end)
     for (int s = first; s < end; s++) {
         int component = f->w->clients[s].component;
         digests[s] = digest_server(f, component) + f->takeovers[component];
-        if (targets[s] != nullptr && targets[s]->data_loss > 0) {
+        if (targets[s] != nullptr && targets[s]->losses.count > 0) {
             digests[s] += (uint64_t)targets[s]->edge_storage;
         }
         like[s] = first;

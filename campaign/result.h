@@ -9,6 +9,7 @@
 
 #include "sim/base/arena.h"
 #include "vocabulary/failure_types.h"
+#include "vocabulary/loss_limits.h"
 #include "vocabulary/periods.h"
 #include "vocabulary/runbook.h"
 #include "vocabulary/software.h"
@@ -111,6 +112,9 @@ struct cs_campaign_target {
      * design's.
      */
     const char *accepted[CS_AFTER_TYPES + 2];
+    struct cs_uptime uptimes[CS_PERIODS]; /* all limits for the availability, by period */
+    struct cs_campaign_periods periods_of[CS_PERIODS];
+    /* The one that decides the verdict. */
     double availability; /* share of the time; 0: none */
     struct cs_period_rule rule;
     struct cs_campaign_periods periods;
@@ -123,8 +127,8 @@ struct cs_campaign_target {
     cs_time longest_us; /* longest acceptable outage; 0: none */
     cs_time after_us[CS_AFTER_TYPES]; /* the same after such a failure; 0: as after all others */
     double longer;       /* so often in a year an outage exceeds any of these */
-    cs_time data_us;     /* most data that may be lost at once; 0: none */
-    unsigned loss_after; /* 1 << t for each type of failure to which that applies; 0: all */
+    struct cs_loss_limits losses;
+    cs_time data_us; /* the strictest of them; 0: none */
     /* By the type that they were given for, with CS_AFTER_OTHER for `longest_us`. */
     struct cs_campaign_limit limits[CS_LIMITS];
 };
@@ -214,20 +218,28 @@ struct cs_campaign_service {
     const struct cs_campaign_service *whole; /* the pool that it is a class of, or itself */
 };
 
-/* The figure that is compared with the yearly allowance of the service's availability target. */
-static inline struct cs_estimate cs_judged_downtime(const struct cs_campaign_service *service)
+/* The figure that is compared with the yearly allowance of the service's limit for that period. */
+static inline struct cs_estimate cs_judged_for(const struct cs_campaign_service *service,
+                                               enum cs_period_kind period)
 {
-    return service->target.rule.period == CS_LONG_RUN ? service->downtime_us
-                                                      : service->target.periods.equivalent_us;
+    return period == CS_LONG_RUN ? service->downtime_us
+                                 : service->target.periods_of[period].equivalent_us;
 }
 
-/* The same figure if the service had another downtime a year, as in a plausible case. */
-static inline double cs_judged_as(const struct cs_campaign_service *service, double downtime_us)
+/* The same for the limit that decides. */
+static inline struct cs_estimate cs_judged_downtime(const struct cs_campaign_service *service)
+{
+    return cs_judged_for(service, service->target.rule.period);
+}
+
+/* That figure if the service had another downtime a year, as in a plausible case. */
+static inline double cs_judged_as(const struct cs_campaign_service *service,
+                                  enum cs_period_kind period, double downtime_us)
 {
     const double own = service->downtime_us.value;
-    return service->target.rule.period == CS_LONG_RUN || own <= 0.0
+    return period == CS_LONG_RUN || own <= 0.0
                ? downtime_us
-               : downtime_us / own * service->target.periods.equivalent_us.value;
+               : downtime_us / own * cs_judged_for(service, period).value;
 }
 
 /* How often something happens, or for how much of the time it is so. */

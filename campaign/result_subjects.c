@@ -1,12 +1,13 @@
 /* Finds the figures of a subject in a result, and makes the result that people read. */
 #include "campaign/result.h"
+#include "models/design/design.h"
 
 #include <string.h>
 
 static bool has_same_limits(const struct cs_campaign_target *a, const struct cs_campaign_target *b)
 {
-    return a->availability == b->availability && cs_is_same_period_rule(a->rule, b->rule) &&
-           a->longest_us == b->longest_us && a->data_us == b->data_us &&
+    return cs_are_same_uptimes(a->uptimes, b->uptimes) && a->longest_us == b->longest_us &&
+           cs_are_same_losses(&a->losses, &b->losses) &&
            memcmp(a->after_us, b->after_us, sizeof a->after_us) == 0;
 }
 

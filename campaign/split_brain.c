@@ -80,7 +80,7 @@ struct cs_split_loss cs_split_loss_after(const struct cs_design *design,
         const double share = leader == CS_PRIMARY ? 1.0 - swapped : swapped;
         const cs_time onset = share > 0.0 ? onset_of(*design, leader, steps, count) : CS_NEVER;
         if (onset < longest) {
-            const cs_time allowed = onset + target->data_loss - wait;
+            const cs_time allowed = onset + cs_loss_allowed(target, CS_AFTER_NETWORK) - wait;
             loss.needs_swap = loss.most == 0 && leader != CS_PRIMARY;
             loss.most = longest;
             loss.missed += share * (allowed > 0 ? cs_dist_survival(repair, allowed) : 1.0);
@@ -95,7 +95,8 @@ bool cs_limits_split_loss(const struct cs_design *design)
     bool limits = false;
     for (int i = 0; i < design->n_targets; i++) {
         const struct cs_service_target *it = &design->targets[i];
-        limits |= it->n_databases > 0 && it->data_loss > 0 && it->data_loss < most;
+        limits |= it->n_databases > 0 && it->losses.count > 0 &&
+                  cs_loss_allowed(it, CS_AFTER_NETWORK) < most;
     }
     return limits;
 }

@@ -74,18 +74,21 @@ static void clear_service(struct cs_tally_service *service, int causes)
     cs_histogram_clear(&service->lengths2);
 }
 
-static struct cs_period_counts *periods_of(const struct cs_tally *tally, int service)
+/* The number of places in `tally->periods`. */
+static int count_slots(const struct cs_tally *tally)
 {
-    return tally->periods == nullptr ? nullptr : tally->periods[service];
+    return tally->periods == nullptr ? 0 : tally->n_services * CS_PERIODS;
 }
 
 void cs_tally_clear(struct cs_tally *tally)
 {
     clear_totals(tally);
-    for (int s = 0; s < tally->n_services; s++) {
-        if (periods_of(tally, s) != nullptr) {
-            cs_periods_clear(tally->periods[s]);
+    for (int slot = 0; slot < count_slots(tally); slot++) {
+        if (tally->periods[slot] != nullptr) {
+            cs_periods_clear(tally->periods[slot]);
         }
+    }
+    for (int s = 0; s < tally->n_services; s++) {
         clear_service(&tally->services[s], tally->n_causes);
     }
 }
@@ -239,8 +242,14 @@ void cs_sample_outage(struct cs_sample *sample, const struct cs_outage_met *o)
 
 void cs_sample_period(struct cs_sample *sample, int service, cs_time from, cs_time to)
 {
-    if (sample->clocks != nullptr && periods_of(sample->tally, service) != nullptr) {
-        cs_periods_add(&sample->clocks[service], sample->tally->periods[service], from, to);
+    if (sample->clocks == nullptr || sample->tally->periods == nullptr) {
+        return;
+    }
+    for (enum cs_period_kind period = 0; period < CS_PERIODS; period++) {
+        const int slot = cs_period_slot(service, period);
+        if (sample->tally->periods[slot] != nullptr) {
+            cs_periods_add(&sample->clocks[slot], sample->tally->periods[slot], from, to);
+        }
     }
 }
 
@@ -291,12 +300,14 @@ void cs_sample_end(struct cs_sample *sample)
     struct cs_tally *tally = sample->tally;
     cs_sample_event(sample);
     tally->replications++;
+    for (int slot = 0; sample->clocks != nullptr && slot < count_slots(tally); slot++) {
+        if (tally->periods[slot] != nullptr) {
+            cs_periods_end(&sample->clocks[slot], tally->periods[slot]);
+        }
+    }
     for (int s = 0; s < sample->n_services; s++) {
         double outages = cs_weight_value(sample->services[s].outages);
         double downtime = cs_time_value(sample->services[s].downtime);
-        if (sample->clocks != nullptr && periods_of(tally, s) != nullptr) {
-            cs_periods_end(&sample->clocks[s], tally->periods[s]);
-        }
         if (outages > 0.0) {
             cs_exact_add(&tally->services[s].outages_each2, outages * outages);
             cs_exact_add(&tally->services[s].downtime_each2, downtime * downtime);
@@ -369,8 +380,10 @@ void cs_tally_merge(struct cs_tally *tally, const struct cs_tally *other)
     }
     for (int s = 0; s < tally->n_services; s++) {
         merge_service(&tally->services[s], &other->services[s], tally->n_causes);
-        if (periods_of(tally, s) != nullptr && periods_of(other, s) != nullptr) {
-            cs_periods_merge(tally->periods[s], other->periods[s]);
+    }
+    for (int slot = 0; other->periods != nullptr && slot < count_slots(tally); slot++) {
+        if (tally->periods[slot] != nullptr && other->periods[slot] != nullptr) {
+            cs_periods_merge(tally->periods[slot], other->periods[slot]);
         }
     }
     tally->knows_periods = tally->knows_periods && other->knows_periods;
@@ -686,14 +699,36 @@ static void period_counts_io(struct member_io *io, struct cs_period_counts *coun
     }
 }
 
-static void periods_io(struct member_io *io, struct cs_tally *tally)
+/* Whether the slot has counts, and an earlier one of its service has some too, or doesn't. */
+static bool is_in_section(const struct cs_tally *tally, int slot, bool is_further)
 {
-    const bool has = section_io(io, "periods ", tally->periods != nullptr && tally->knows_periods);
-    for (int s = 0; has && s < tally->n_services; s++) {
-        if (periods_of(tally, s) != nullptr) {
-            period_counts_io(io, tally->periods[s]);
+    bool has_earlier = false;
+    for (int earlier = slot - slot % CS_PERIODS; earlier < slot; earlier++) {
+        has_earlier |= tally->periods[earlier] != nullptr;
+    }
+    return tally->periods[slot] != nullptr && has_earlier == is_further;
+}
+
+/* Returns whether the text has all the counts that belong into the section. */
+static bool period_section_io(struct member_io *io, struct cs_tally *tally, bool is_further)
+{
+    bool is_needed = false;
+    for (int slot = 0; slot < count_slots(tally); slot++) {
+        is_needed |= is_in_section(tally, slot, is_further);
+    }
+    const bool has = section_io(io, is_further ? "further periods " : "periods ",
+                                is_needed && tally->knows_periods);
+    for (int slot = 0; has && slot < count_slots(tally); slot++) {
+        if (is_in_section(tally, slot, is_further)) {
+            period_counts_io(io, tally->periods[slot]);
         }
     }
+    return has || (is_further && !is_needed);
+}
+
+static void periods_io(struct member_io *io, struct cs_tally *tally)
+{
+    const bool has = period_section_io(io, tally, false) && period_section_io(io, tally, true);
     if (io->in != nullptr) {
         tally->knows_periods = has;
     }

@@ -48,7 +48,7 @@ struct cs_sample {
     struct cs_amount *services;
     struct cs_amount *corrections; /* by control variates; may be negative */
     struct cs_amount *event; /* with weights: what belongs to one event, see cs_sample_event */
-    struct cs_period_clock *clocks; /* by service; NULL: no periods are counted */
+    struct cs_period_clock *clocks; /* by cs_period_slot; NULL: no periods are counted */
     int64_t rates[CS_COUNTED];
     struct cs_tally *tally;
 };
@@ -101,7 +101,7 @@ struct cs_tally {
     bool knows_pools; /* `pooled` has all replications: none was read from a text without them */
     bool has_types;   /* a target has a limit for a type of failure */
     bool knows_types; /* as `knows_pools`, of `too_long_after` */
-    /* By service; an entry is NULL without an availability target. NULL: no service has one. */
+    /* By cs_period_slot; an entry is NULL without such a limit. NULL: no service has one. */
     struct cs_period_counts **periods;
     bool knows_periods;    /* as `knows_pools`, of `periods` */
     bool has_other_limits; /* it may have counted for other limits, so it tells nothing of them */

@@ -57,19 +57,15 @@ void cs_target_find(const struct cs_campaign *campaign, const struct cs_tally *t
                     const struct cs_service_target *target, const struct cs_tally_service *from,
                     double years, struct cs_campaign_service *service)
 {
-    const double ppm = 1e6;
     if (target == nullptr) {
         return;
     }
     struct cs_campaign_target *own = &service->target;
-    own->availability = (double)target->availability / ppm;
-    own->rule = target->rule;
+    memcpy(own->uptimes, target->uptimes, sizeof own->uptimes);
     own->is_quiet = is_quiet(campaign->scenario);
     own->longest_us = target->longest_outage;
-    own->data_us = target->data_loss;
-    own->loss_after = target->loss_after;
-    own->accepted[CS_CAMPAIGN_AVAILABILITY] = target->accepted.availability;
-    own->accepted[CS_CAMPAIGN_DATA_LOSS] = target->accepted.data_loss;
+    own->losses = target->losses;
+    own->data_us = cs_least_loss(&target->losses);
     const bool is_counted = from->too_long >= 0 && !tally->has_other_limits && years > 0.0;
     const double each = is_counted && from->all.outages != 0
                             ? service->outages.value / cs_weight_value(from->all.outages)

@@ -426,11 +426,14 @@ static void add_cases(const struct cs_rescaling *it, struct cs_campaign_service 
     to->doubt_low_us = sorted[CS_CASES / 20];
     to->doubt_high_us = sorted[CS_CASES - 1 - CS_CASES / 20];
     const double allowed = (1.0 - service->target.availability) * (double)CS_YEAR;
-    const bool is_open = cs_judged_as(service, to->doubt_low_us) <= allowed &&
-                         allowed < cs_judged_as(service, to->doubt_high_us);
+    const bool is_open = cs_judged_as(service, service->target.rule.period, to->doubt_low_us) <=
+                             allowed &&
+                         allowed <
+                             cs_judged_as(service, service->target.rule.period, to->doubt_high_us);
     struct cs_case_question question = {0};
     for (size_t i = 0; i < CS_CASES; i++) {
-        question.outcomes[i] = is_open ? cs_judged_as(service, cases[i]) <= allowed
+        question.outcomes[i] = is_open ? cs_judged_as(service, service->target.rule.period,
+                                                      cases[i]) <= allowed
                                        : cases[i] <= sorted[CS_CASES / 2];
     }
     cs_weigh_inputs(&question, service);

@@ -48,12 +48,14 @@ void cs_targets_judge(struct cs_campaign_result *result)
         target->result = cs_result_of_downtime(found, allowed);
         size_t met = 0;
         for (size_t k = 0; k < CS_CASES; k++) {
-            met += cs_judged_as(it, cs_downtime_in(it, k)) <= allowed;
+            met += cs_judged_as(it, it->target.rule.period, cs_downtime_in(it, k)) <= allowed;
         }
         target->chance = (double)met / CS_CASES;
         target->is_uncertain = target->result != CS_TARGET_UNDECIDED &&
-                               cs_judged_as(it, it->sensitivity.doubt_high_us) > allowed &&
-                               cs_judged_as(it, it->sensitivity.doubt_low_us) <= allowed;
+                               cs_judged_as(it, it->target.rule.period,
+                                            it->sensitivity.doubt_high_us) > allowed &&
+                               cs_judged_as(it, it->target.rule.period,
+                                            it->sensitivity.doubt_low_us) <= allowed;
         target->is_unlikely = target->result == CS_TARGET_MET && target->chance < CS_LIKELY;
         target->years = target->result == CS_TARGET_UNDECIDED
                             ? years_missing(result, &found, allowed)
@@ -251,10 +253,10 @@ static bool is_same_target(const struct cs_campaign_service *one,
 {
     const struct cs_campaign_target *a = &one->target, *b = &other->target;
     if (kind == CS_CAMPAIGN_AVAILABILITY) {
-        return a->availability == b->availability && cs_is_same_period_rule(a->rule, b->rule);
+        return cs_are_same_uptimes(a->uptimes, b->uptimes);
     }
     return cs_limit_of(one, kind) == cs_limit_of(other, kind) &&
-           (kind != CS_CAMPAIGN_DATA_LOSS || a->loss_after == b->loss_after);
+           (kind != CS_CAMPAIGN_DATA_LOSS || cs_are_same_losses(&a->losses, &b->losses));
 }
 
 static bool has_targets_of(const struct cs_campaign_result *one,

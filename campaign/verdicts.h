@@ -9,6 +9,15 @@
 /* MET, MISSED or UNDECIDED, by the confidence interval. Both are microseconds a year. */
 enum cs_target_result cs_result_of_downtime(struct cs_estimate downtime, double allowed);
 
+/* Orders the verdicts on several limits of one kind, from 0 up. `accepted` is the limit's reason or
+ * NULL: a miss that is accepted fails nothing, so it hides no other verdict but "met". */
+static inline int cs_result_gravity(enum cs_target_result result, const char *accepted)
+{
+    return result == CS_TARGET_MISSED      ? (accepted == nullptr ? 4 : 2)
+           : result == CS_TARGET_UNDECIDED ? 3
+                                           : result == CS_TARGET_MET;
+}
+
 enum cs_campaign_target_kind {
     CS_CAMPAIGN_AVAILABILITY,
     CS_CAMPAIGN_OUTAGES, /* the longest acceptable outage; plus a type of failure: after that */

@@ -174,7 +174,7 @@ static int command(const struct cs_args *args)
         cs_text_free(&script);
         return status;
     }
-    cs_output_add(nullptr, file, &script);
+    cs_output_add_script(file, &script);
     status = cs_outputs_write(status);
     if (status == CS_EXIT_HELD) {
         print_screen(&paper, args->arena, plan, file);
@@ -188,7 +188,7 @@ static int command(const struct cs_args *args)
 /* ---- The command line ---- */
 
 static const struct cs_option options[] = {
-    {"out", "FILE", "the script; - prints it (default: drill.ps1)"},
+    {"out", cs_script_output, "the script; - prints it (default: drill.ps1)"},
     {"force", nullptr, "overwrite a script that was edited, or a file that drill did not write"},
     {"laboratory", nullptr, "allow steps that can damage the cluster or its data"},
     CS_SET_OPTION("design or scenario"),

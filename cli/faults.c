@@ -115,7 +115,8 @@ static void put_part(struct cs_text *out, struct cs_arena *arena, const struct c
     cs_text_puts(out, "}");
 }
 
-/* Each step is an action, with the time from the start of the operation. */
+/* Each step is an action, with the time from the start of the operation or from the end of the step
+ * that it follows. */
 static void put_operation(struct cs_text *out, const struct cs_design *design,
                           const struct cs_operation *operation)
 {
@@ -124,6 +125,9 @@ static void put_operation(struct cs_text *out, const struct cs_design *design,
     for (size_t i = 0; i < operation->n_steps; i++) {
         cs_json_begin(out, nullptr, "{");
         cs_json_integer(out, "delay_us", operation->steps[i].delay);
+        if (operation->steps[i].when == CS_WHEN_FINISHED) {
+            cs_json_integer(out, "afterStep", operation->steps[i].after);
+        }
         cs_fault_action_json(out, "action", design, &operation->steps[i]);
         cs_text_puts(out, "}");
     }
@@ -240,6 +244,9 @@ static void print_failure(struct cs_paper *paper, struct cs_arena *arena,
         if (step->delay > 0) {
             cs_text_printf(&action, " after %s",
                            cs_duration_text(step->delay, delay, sizeof delay));
+        }
+        if (step->when == CS_WHEN_FINISHED) {
+            cs_text_printf(&action, ", from the end of step %d", step->after + 1);
         }
         cs_paper_text(paper, 4, CS_INK_FAINT, cs_text_keep(arena, &action));
     }

@@ -16,7 +16,9 @@
 #include "import/design/design.h"
 #include "import/incidents/incidents.h"
 #include "import/trace/trace.h"
+#include "scenarios/src/reader/design/state.h"
 #include "scenarios/src/reader/file.h"
+#include "study/readiness.h"
 
 /* What the command line asks for, and what was found. */
 struct order {
@@ -178,6 +180,22 @@ static int make_copy(struct order *order)
                      order->found.copy->json);
 }
 
+static struct cs_import_readiness readiness_of(struct cs_arena *arena, const char *design)
+{
+    const struct cs_source *source = cs_source_what_if(
+        arena,
+        cs_source_of_bytes(arena, "design.json", CS_SOURCE_DESIGN, design, strlen(design),
+                           &(struct cs_load_options){.is_as_found = true}),
+        &(struct cs_what_if){.until = CS_HOUR});
+    const struct cs_scenario *scenario = cs_source_scenario(arena, source, CS_NO_CHANGES, nullptr);
+    if (scenario == nullptr) {
+        return (struct cs_import_readiness){};
+    }
+    const struct cs_readiness it = cs_readiness_of(scenario);
+    return (struct cs_import_readiness){true, it.role, it.node, it.is_certain,
+                                        cs_state_text(arena, scenario->design)};
+}
+
 static int make_design(struct order *order, const struct cs_import *import)
 {
     struct cs_import_report *found = &order->found;
@@ -207,11 +225,13 @@ static int make_design(struct order *order, const struct cs_import *import)
             cs_say("%s", reason);
             return CS_EXIT_USAGE;
         }
-    } else if (wants_design(order)) {
-        return choose_design_file(order, cs_design_file_stem(found->design->cluster),
-                                  found->design->json);
+        return CS_EXIT_HELD;
     }
-    return CS_EXIT_HELD;
+    found->readiness = readiness_of(order->args->arena, found->design->json);
+    return wants_design(order)
+               ? choose_design_file(order, cs_design_file_stem(found->design->cluster),
+                                    found->design->json)
+               : CS_EXIT_HELD;
 }
 
 static int choose_incident(struct order *order)

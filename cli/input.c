@@ -4,26 +4,15 @@
 #include <string.h>
 
 #include "cli/messages.h"
+#include "cli/system/os.h"
+#include "cli/test/plan.h"
 #include "cli/warnings.h"
-#include "scenarios/src/reader/design/targets.h"
-
-/* At most so many limits are in the targets, besides the first of each. */
-static size_t total_length(const char *const *texts, size_t count)
-{
-    size_t length = 0;
-    for (size_t i = 0; i < count; i++) {
-        length += strlen(texts[i]);
-    }
-    return length;
-}
+#include "scenarios/src/reader/design/target_words.h"
 
 bool cs_targets_check(const struct cs_args *args)
 {
     size_t count = 0;
     const char *const *targets = cs_args_values(args, "target", &count);
-    struct cs_target_part *parts = CS_NEW_ARRAY(args->arena, struct cs_target_part,
-                                                total_length(targets, count) + 1);
-    size_t n_parts = 0;
     for (size_t i = 0; i < count; i++) {
         const char *equals = strchr(targets[i], '=');
         if (equals == nullptr || equals == targets[i] || equals[1] == '\0') {
@@ -33,13 +22,27 @@ bool cs_targets_check(const struct cs_args *args)
                                  targets[i]);
             return false;
         }
-        n_parts += cs_target_parts(args->arena, targets[i], parts + n_parts);
     }
-    const char *clash = cs_target_parts_clash(args->arena, parts, n_parts);
-    if (clash != nullptr) {
-        (void)cs_usage_error(args, "--target: %s", clash);
+    const char *wrong = nullptr;
+    if (count > 0 && cs_targets_json(args->arena, targets, count, &wrong) == nullptr) {
+        (void)cs_usage_error(args, "--target: %s", wrong);
     }
-    return clash == nullptr;
+    return wrong == nullptr;
+}
+
+const char *cs_review_date(const struct cs_args *args)
+{
+    const char *given = cs_args_value(args, "date");
+    struct cs_text why = {};
+    int date[3] = {};
+    if (given != nullptr && cs_glob("2\?\?\?-\?\?-\?\?", given) &&
+        given[strspn(given, "0123456789-")] == '\0') {
+        return given;
+    }
+    const bool is_known = cs_os_today(date, &why);
+    cs_text_free(&why); /* the review names the date that it uses */
+    return is_known ? cs_arena_printf(args->arena, "%04d-%02d-%02d", date[0], date[1], date[2])
+                    : nullptr;
 }
 
 struct cs_load_options cs_load_options_of(const struct cs_args *args)
@@ -48,7 +51,7 @@ struct cs_load_options cs_load_options_of(const struct cs_args *args)
     size_t n_targets = 0;
     const char *const *sets = cs_args_values(args, "set", &options.n_sets);
     const char *const *targets = cs_args_values(args, "target", &n_targets);
-    size_t most = options.n_sets + n_targets + total_length(targets, n_targets) + 1;
+    size_t most = options.n_sets + n_targets + 1;
     const char **changes = CS_NEW_ARRAY(args->arena, const char *, most);
     const char **places = CS_NEW_ARRAY(args->arena, const char *, most);
     for (size_t i = 0; i < options.n_sets; i++) {
@@ -56,11 +59,13 @@ struct cs_load_options cs_load_options_of(const struct cs_args *args)
         places[i] = cs_arena_printf(args->arena, "--set %zu", i + 1);
     }
     for (size_t i = 0; i < n_targets; i++) {
-        size_t made = cs_target_changes(args->arena, targets[i], changes + options.n_sets);
-        for (size_t end = options.n_sets + made; options.n_sets < end; options.n_sets++) {
-            places[options.n_sets] = cs_arena_printf(args->arena, "--target %zu", i + 1);
-        }
+        changes[options.n_sets] = cs_target_change(args->arena, targets[i]);
+        places[options.n_sets++] = cs_arena_printf(args->arena, "--target %zu", i + 1);
     }
+    /* A run is about its own first day, so that it stays reproducible. */
+    const bool is_run = strcmp(args->command->name, "run") == 0;
+    options.is_as_found = is_run && !cs_args_has(args, "repaired");
+    options.today = is_run ? nullptr : cs_review_date(args);
     options.sets = changes;
     options.set_places = places;
     options.rules = cs_rule_ids(args->arena, &options.n_rules);

@@ -18,4 +18,8 @@ const struct cs_source *cs_open_for_faults(const struct cs_args *args, struct cs
 [[nodiscard]] const struct cs_scenario *
 cs_input_scenario(struct cs_arena *arena, const struct cs_source *source, int *status);
 
+/* The date of a design review: --date if that is like 2027-01-10, or else today. NULL if the clock
+ * can't be read. */
+const char *cs_review_date(const struct cs_args *args);
+
 #endif

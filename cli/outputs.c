@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "cli/own_files.h"
 #include "cli/paths.h"
 #include "cli/patterns.h"
 #include "cli/system/os.h"
@@ -17,11 +18,12 @@
 #include "sim/base/encoding.h"
 
 const char cs_design_output[] = "FILE";
+const char cs_script_output[] = "FILE";
 
 struct file {
     const char *path;
     const char *option;       /* of an output that the command line names; NULL: an operand */
-    enum cs_output_kind kind; /* of such an output */
+    enum cs_output_kind kind; /* of such an output, or of a collected result */
     uint64_t stamp;           /* of such an output before the command; 0: it didn't exist */
     const char *folder;       /* to be created for a collected result; NULL: none */
     struct cs_text bytes;     /* of a collected result */
@@ -104,7 +106,8 @@ static bool is_table(const char *path)
     const bool is_sheet = cs_format_fits(path, ".csv") || cs_format_fits(path, ".tsv") ||
                           cs_format_fits(path, ".xlsx") || cs_format_fits(path, ".ods");
     struct cs_text bytes = {0};
-    const bool is_table = cs_file_read_regular(path, CS_SHEET_FILE_BYTES, &bytes) == nullptr &&
+    const bool is_table = !cs_is_json_name(path) &&
+                          cs_file_read_regular(path, CS_SHEET_FILE_BYTES, &bytes) == nullptr &&
                           bytes.length > 0 &&
                           cs_recorders_is_table(bytes.bytes, bytes.length, is_sheet);
     cs_text_free(&bytes);
@@ -161,6 +164,22 @@ static bool is_edited_word_file(const char *path)
     return is_edited;
 }
 
+static bool take_own_head(void *argument, const char *bytes, size_t length)
+{
+    *(bool *)argument = cs_is_own_result(bytes, length);
+    return false;
+}
+
+/* For a file that is too large to be read whole, such as a long trace. */
+static bool is_own_by_head(const char *path)
+{
+    bool is_own = false;
+    struct cs_text why = {};
+    (void)cs_os_read_pieces(path, take_own_head, &is_own, &why);
+    cs_text_free(&why);
+    return is_own;
+}
+
 static bool is_input(const char *path)
 {
     for (const struct file *input = files.inputs; input != nullptr; input = input->next) {
@@ -174,11 +193,15 @@ static bool is_input(const char *path)
 /* What would be lost by writing to `path`, such as "a design"; NULL: nothing that is protected. */
 static const char *at_stake(enum cs_output_kind kind, const char *path)
 {
+    static const char foreign[] = "a file that clustersim did not write";
     if (cs_os_type(path) != CS_OS_FILE) {
         return nullptr;
     }
     if (is_input(path)) {
         return "an input file";
+    }
+    if (cs_os_is_same(path, "/dev/stdout") || cs_os_is_same(path, "/dev/stderr")) {
+        kind = CS_OUTPUT_WORKING; /* what such a stream has already stays */
     }
     if (is_edited_word_file(path)) {
         return "a Word file that was edited or made by another program";
@@ -196,7 +219,14 @@ static const char *at_stake(enum cs_output_kind kind, const char *path)
             loss = kind == CS_OUTPUT_PART ? nullptr : "a part for merge";
         } else {
             loss = cs_file_authored(bytes.bytes, bytes.length, cs_format_fits(path, ".json"));
+            const bool is_foreign = bytes.length > 0 &&
+                                    (kind == CS_OUTPUT_PART ||
+                                     (kind == CS_OUTPUT_RESULT &&
+                                      !cs_is_own_result(bytes.bytes, bytes.length)));
+            loss = loss == nullptr && is_foreign ? foreign : loss;
         }
+    } else if (kind == CS_OUTPUT_RESULT && !is_own_by_head(path)) {
+        loss = foreign;
     }
     cs_text_free(&bytes);
     return loss;
@@ -267,7 +297,8 @@ static int check_output(const struct file *output)
 
 bool cs_outputs_reserve(const char *option, const char *path)
 {
-    return check_output(&(struct file){.path = path, .option = option}) == CS_EXIT_HELD;
+    return check_output(&(struct file){
+               .path = path, .option = option, .kind = CS_OUTPUT_WORKING}) == CS_EXIT_HELD;
 }
 
 /* ---- The command line ---- */
@@ -291,6 +322,9 @@ static enum cs_output_kind kind_of(const struct cs_option *option)
 {
     if (option->value == cs_design_output) {
         return CS_OUTPUT_AUTHORED;
+    }
+    if (option->value == cs_script_output) {
+        return CS_OUTPUT_WORKING;
     }
     bool is_part = strcmp(option->name, "part") == 0 || strcmp(option->name, "checkpoint") == 0;
     return is_part ? CS_OUTPUT_PART : CS_OUTPUT_RESULT;
@@ -385,12 +419,23 @@ bool cs_output_now(enum cs_output_kind kind, const char *path, const char *bytes
     return write_file(kind, path, bytes, length, why);
 }
 
-void cs_output_add(const char *folder, const char *path, struct cs_text *bytes)
+static struct file *collect(enum cs_output_kind kind, const char *path, struct cs_text *bytes)
 {
     struct file *result = append(&files.collected, path);
-    result->folder = folder;
+    result->kind = kind;
     result->bytes = *bytes;
     *bytes = (struct cs_text){0};
+    return result;
+}
+
+void cs_output_add(const char *folder, const char *path, struct cs_text *bytes)
+{
+    collect(folder == nullptr ? CS_OUTPUT_RESULT : CS_OUTPUT_WORKING, path, bytes)->folder = folder;
+}
+
+void cs_output_add_script(const char *path, struct cs_text *bytes)
+{
+    (void)collect(CS_OUTPUT_WORKING, path, bytes);
 }
 
 static int write_result(const struct file *result)
@@ -417,7 +462,7 @@ int cs_outputs_write(int status)
     bool invalid = status == CS_EXIT_USAGE;
     for (struct file *result = files.collected; result != nullptr && !invalid;
          result = result->next) {
-        const char *loss = at_stake(CS_OUTPUT_RESULT, result->path);
+        const char *loss = at_stake(result->kind, result->path);
         if (loss != nullptr) {
             invalid = true;
             status = cs_worse(status, refuse(nullptr, result->path, loss));

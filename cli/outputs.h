@@ -1,9 +1,9 @@
 /* cli/outputs.h: the one place that decides which files a command may write, and writes them.
  *
- * No result replaces an input of the command, a real cluster's log or export, or a file that people
- * maintain: a table of recording servers, design, scenario, suite, cover, golden file or edited
- * Word file. Results are collected in memory and written together, so a command that fails or is
- * interrupted leaves earlier results as they were. Only the main thread writes. */
+ * A result replaces only an earlier result (cli/own_files.h), and never an input of the command. No
+ * output replaces a real cluster's log or export. Results are collected in memory and written
+ * together, so a command that fails or is interrupted leaves earlier results as they were. Only the
+ * main thread writes. */
 #ifndef CS_OUTPUTS_H
 #define CS_OUTPUTS_H
 
@@ -12,6 +12,9 @@
 /* "FILE", as the placeholder of an option that writes a design. Its command decides whether that
  * may replace another. */
 extern const char cs_design_output[];
+
+/* The same for a script, which has a checksum by which its command knows it. */
+extern const char cs_script_output[];
 
 /* Notes the inputs and outputs that the command line names, before the command runs. */
 void cs_outputs_begin(const struct cs_args *args);
@@ -36,6 +39,7 @@ int cs_outputs_refuse(const char *option, const char *file);
 /* Collects a result for cs_outputs_write, and takes over `bytes`. `folder` is created for it unless
  * it is NULL. */
 void cs_output_add(const char *folder, const char *path, struct cs_text *bytes);
+void cs_output_add_script(const char *path, struct cs_text *bytes);
 
 /* Writes the collected results of a command that has reached `status`: none after invalid input,
  * and only those that replace nothing after a failure or an interruption. Returns `status`, or a
@@ -48,7 +52,8 @@ void cs_outputs_end(int status);
 /* What a file is that is written at once. */
 enum cs_output_kind {
     CS_OUTPUT_RESULT,
-    CS_OUTPUT_PART, /* of a campaign: also complete after a loss of power */
+    CS_OUTPUT_WORKING, /* its command has chosen its name, or knows it as its own */
+    CS_OUTPUT_PART,    /* of a campaign: also complete after a loss of power */
     CS_OUTPUT_GOLDEN,
     CS_OUTPUT_EXTENDED, /* a result that keeps the file's text, which may quote a log */
     CS_OUTPUT_AUTHORED  /* a design or scenario that is meant to replace another */

@@ -3,10 +3,12 @@
 #include <string.h>
 
 #include "cli/paths.h"
+#include "cli/warnings.h"
 #include "import/recorders/recorders.h"
 #include "import/spreadsheet/spreadsheet.h"
 #include "scenarios/src/reader/file.h"
 #include "scenarios/src/reader/save.h"
+#include "sim/base/encoding.h"
 #include "sim/base/json_writer.h"
 
 static const char *name_of(const struct cs_recorders_job *job)
@@ -30,6 +32,13 @@ int cs_recorders_open(struct cs_arena *arena, struct cs_recorders_job *job, bool
     if (status == CS_EXIT_HELD && fits && bytes.length <= CS_SHEET_FILE_BYTES) {
         job->order.list = cs_recorders_read(arena, bytes.length == 0 ? "" : bytes.bytes,
                                             bytes.length, job->sheet, &error);
+    }
+    if (job->order.list != nullptr && cs_encoding_is_ambiguous(bytes.bytes, bytes.length)) {
+        cs_warnings_add(
+            cs_arena_printf(arena,
+                            "%s was read as UTF-8, although it is also valid in the encoding that "
+                            "--encoding names. If its names look wrong, save it as UTF-8.",
+                            name_of(job)));
     }
     cs_text_free(&bytes);
     if (is_table != nullptr) {

@@ -215,6 +215,7 @@ static const struct cs_option options[] = {
     CS_SEED_OPTION,
     {"until", "DURATION", "end time, such as 90s or 1h30m (default: scenario's)"},
     {"failures", nullptr, "add random failures (\"Failures\" in the design)"},
+    {"repaired", nullptr, "ignore each \"State\" in which an imported cluster was found"},
     {"pace", "FACTOR", "show events live: 1 real time, 60 a minute per second"},
     {"jobs", "N", "threads for --runs (default: one per processor)"},
     CS_HEADING("Reports"),

@@ -4,6 +4,7 @@
 
 #include "cli/assess/request.h"
 #include "cli/cli.h"
+#include "cli/input.h"
 #include "cli/options.h"
 #include "cli/outputs.h"
 #include "cli/paths.h"
@@ -310,6 +311,7 @@ static bool read_options(struct session *session, struct cs_choice *choice)
     choice->skip = cs_args_values(args, "skip", &choice->n_skip);
     choice->tags = cs_args_values(args, "tag", &choice->n_tags);
     choice->skip_tags = cs_args_values(args, "skip-tag", &choice->n_skip_tags);
+    session->rules.today = cs_review_date(args);
     session->rules.rules = cs_rule_ids(args->arena, &session->rules.n_rules);
     session->suite.timed = cs_args_has(args, "times");
     if (refuse_with_list(args) || refuse_with_watch(args)) {

@@ -390,6 +390,15 @@ static void expect_all(struct cs_world *w)
                                    .rule = expectation->id,
                                    .value = expectation->value,
                                    .has_value = expectation->has_value});
+        if (expectation->types != nullptr) {
+            tell(w, (struct cs_record){.kind = CS_KIND_SET,
+                                       .subject = expectation->subject,
+                                       .object = expectation->id,
+                                       .what = "DataLossAfter",
+                                       .to = expectation->types,
+                                       .rule = cs_provenance_name(CS_PROV_GIVEN),
+                                       .from = w->design->file});
+        }
     }
 }
 

@@ -347,7 +347,7 @@ struct cs_world {
     struct cs_route *routes;
     int n_routes;
     int *route_of_pair; /* routes of nodes a < b: from [a * n_nodes + b] up to the next entry */
-    const int *first_after, *next_after;   /* by action: those that follow it (cs_actions_index) */
+    int *first_after, *next_after;         /* by action: those that follow it (cs_actions_index) */
     int standing_at[CS_VERBS], n_standing; /* by fault: its places in `standing`; CS_NONE */
     struct cs_copy *copies;                /* those of a component follow one another */
     int *first_copy;                       /* by component; one more at the end */

@@ -231,17 +231,22 @@ static uint64_t outage_seq(const struct cs_expects *expects, const struct cs_exp
 bool cs_expect_limits(const struct cs_expects *expects, const struct cs_expect *it,
                       enum cs_failure_type type)
 {
-    if (cs_expect_is_loss(it)) {
-        return it->loss_after == 0 || cs_limiting_type(it->loss_after, type) != CS_AFTER_OTHER;
-    }
     const char *subject = it->record->subject;
     unsigned given = 0;
     int64_t at = cs_map_get(expects->by_subject, subject, strlen(subject), -1);
     for (; at >= 0; at = expects->all[at].next) {
         const struct cs_expect *other = &expects->all[at];
-        given |= other->form == TARGET_OUTAGE ? 1U << cs_failure_type_named(other->record->to) : 0;
+        if (cs_expect_is_loss(it)) {
+            given |= other->form == it->form ? other->loss_after : 0;
+        } else if (other->form == TARGET_OUTAGE) {
+            given |= 1U << cs_failure_type_named(other->record->to);
+        }
     }
-    return cs_limiting_type(given, type) == cs_failure_type_named(it->record->to);
+    const enum cs_failure_type limiting = cs_limiting_type(given, type);
+    if (!cs_expect_is_loss(it)) {
+        return limiting == cs_failure_type_named(it->record->to);
+    }
+    return limiting == CS_AFTER_OTHER ? it->loss_after == 0 : (it->loss_after >> limiting & 1) != 0;
 }
 
 /* What the cameras of a recording hold themselves. They lose power with the only site, or with
@@ -467,7 +472,10 @@ static void see_loss_after(struct cs_expects *expects, const struct cs_record *r
     for (int64_t at = cs_map_find(expects->by_subject, record->subject, -1); at >= 0;
          at = expects->all[at].next) {
         struct cs_expect *it = &expects->all[at];
-        it->loss_after = it->form == TARGET_LOSS ? cs_failure_types_named(record->to) : 0;
+        if (it->form == TARGET_LOSS &&
+            (record->object == NULL || cs_same_text(record->object, it->record->rule))) {
+            it->loss_after = it->verdict->loss_after = cs_failure_types_named(record->to);
+        }
     }
 }
 
@@ -657,7 +665,9 @@ static void finish_target(struct cs_expects *expects, struct cs_expect *it)
         }
         open |= it->verdict->is_ongoing;
         it->verdict->is_explained = it->verdict->is_explained || it->is_overlap_unknown;
-    } else if (it->loss_after == 0 || limits_any(expects, it, expects->happened.failure_types)) {
+    } else if (limits_any(expects, it,
+                          expects->happened.failure_types == 0 ? 1U << CS_AFTER_OTHER
+                                                               : expects->happened.failure_types)) {
         /* A restore or forced failover doesn't say which of the run's failures it follows. */
         it->lost = cs_told_lost_data(expects->world, target->object, false);
         it->longest = it->lost.everything ? CS_TIME_MAX : it->lost.most;

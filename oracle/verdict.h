@@ -55,6 +55,7 @@ struct cs_expect_verdict {
     enum cs_verdict verdict;        /* CS_VERDICT_NOT_EXERCISED: a target that was not tested */
     enum cs_verdict of_run;         /* the same without the repetitions */
     bool is_target;
+    unsigned loss_after; /* 1 << t for each type of failure that a limit for lost data names */
     struct cs_target_runs runs;     /* of a target; all 0 without repetitions */
     const char *expected;           /* what was required, as a clause; never NULL */
     const char *sentence;           /* expected and actual; NULL when it passed */

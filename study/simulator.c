@@ -16,6 +16,7 @@ struct cs_simulator {
     bool is_placed;                 /* otherwise than designed */
     struct cs_action_spec *actions; /* the scenario's; the first `used` are injected */
     size_t used;
+    bool has_followers; /* some action has ever waited for another one */
     struct cs_world *world;
     struct cs_observer *observer;
     struct cs_sample sample;    /* the observer counts failovers in it */
@@ -146,10 +147,20 @@ void cs_simulator_inject(struct cs_simulator *simulator, struct cs_injection inj
         CS_ASSERT(simulator->used < (size_t)simulator->scenario.first_task);
         struct cs_action_spec *action = &simulator->actions[simulator->used];
         const char *id = action->id;
-        *action = cs_injected_action(&injection, step);
+        *action = cs_injected_action(&injection, step, simulator->used);
         action->id = id;
         cs_place_action(simulator->designed, &simulator->placed.infrastructure.mirror, action);
-        cs_action_place(simulator->world, (uint32_t)simulator->used++);
+        if (action->when == CS_WHEN_AT) {
+            cs_action_place(simulator->world, (uint32_t)simulator->used);
+        }
+        simulator->has_followers |= action->when != CS_WHEN_AT;
+        simulator->used++;
+    }
+    if (simulator->has_followers) {
+        for (int i = (int)simulator->used; i < simulator->scenario.first_task; i++) {
+            simulator->actions[i].when = CS_WHEN_AT;
+        }
+        cs_actions_link(simulator->world);
     }
 }
 

@@ -6,12 +6,17 @@
 #include "models/actions/imitations.h"
 #include "study/placement.h"
 
-struct cs_action_spec cs_injected_action(const struct cs_injection *injection, size_t step)
+struct cs_action_spec cs_injected_action(const struct cs_injection *injection, size_t step,
+                                         size_t place)
 {
     struct cs_action_spec action = injection->operation->steps[step];
     action.id = nullptr;
-    action.when = CS_WHEN_AT;
-    action.delay += injection->at;
+    if (action.when == CS_WHEN_FINISHED) {
+        action.after += (int)(place - step);
+    } else {
+        action.when = CS_WHEN_AT;
+        action.delay += injection->at;
+    }
     action.of_hazard = false;
     /* The question is what happens: that a failure changes nothing is an answer, not an error. */
     action.may_have_no_effect = true;
@@ -59,7 +64,7 @@ const struct cs_scenario *cs_variant_scenario(struct cs_arena *arena,
     }
     for (size_t i = 0; i < variant->n_faults; i++) {
         for (size_t step = 0; step < variant->faults[i].operation->n_steps; step++, count++) {
-            actions[count] = cs_injected_action(&variant->faults[i], step);
+            actions[count] = cs_injected_action(&variant->faults[i], step, count);
             actions[count].id = cs_injected_step_id(arena, variant->faults[i].operation,
                                                     count - own);
             cs_place_action(base->design, &scenario->design->infrastructure.mirror,

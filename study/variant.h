@@ -13,9 +13,11 @@
 /* What --fault can name: a failure, a repair or planned work, as the actions that it consists of.
  */
 struct cs_operation {
-    const char *name;                   /* "PowerLoss Cluster1" */
-    const struct cs_action_spec *steps; /* each happens its `delay` after the operation's time */
-    size_t n_steps;                     /* 0: there is no such operation */
+    const char *name; /* "PowerLoss Cluster1" */
+    /* Each happens its `delay` after the operation's time or, with CS_WHEN_FINISHED, after the
+     * earlier step number `after` has finished. */
+    const struct cs_action_spec *steps;
+    size_t n_steps; /* 0: there is no such operation */
 };
 
 struct cs_injection {
@@ -34,8 +36,10 @@ struct cs_variant {
     const struct cs_placement *placement; /* of the roles at the start; NULL: as designed */
 };
 
-/* Step `step` of an injection as an action of a scenario; it may have no effect. Its id is NULL. */
-struct cs_action_spec cs_injected_action(const struct cs_injection *injection, size_t step);
+/* Step `step` of an injection as the action at `place` of a scenario; it may have no effect. Its id
+ * is NULL. */
+struct cs_action_spec cs_injected_action(const struct cs_injection *injection, size_t step,
+                                         size_t place);
 
 /* The id of an injected action: "fault1" for `place` 0. Random durations depend on it. */
 const char *cs_injected_id(struct cs_arena *arena, size_t place);

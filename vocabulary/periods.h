@@ -22,6 +22,13 @@ struct cs_period_rule {
     int32_t tolerated_ppm; /* so many of a million periods may miss the target */
 };
 
+/* An availability that a service must have. */
+struct cs_uptime {
+    int64_t ppm; /* share of the time, in millionths; 0: there is no such limit */
+    struct cs_period_rule rule;
+    const char *accepted; /* why a miss fails no command; NULL */
+};
+
 static inline bool cs_is_same_period_rule(struct cs_period_rule a, struct cs_period_rule b)
 {
     return a.period == b.period && a.tolerated_ppm == b.tolerated_ppm;

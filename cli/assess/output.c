@@ -104,9 +104,9 @@ int cs_assess_list(const struct cs_assess_order *order)
 static void add_options(const struct cs_assess_order *order, struct cs_text *text, bool is_for_run)
 {
     const struct cs_args *args = order->args;
-    static const char *const names[] = {"set", "target", "seed",  "years",
+    static const char *const names[] = {"set", "target", "seed",  "encoding", "years",
                                         "try", "forbid", "price", "budget"};
-    enum { OF_RUNS = 3 };
+    enum { OF_RUNS = 4 };
     cs_text_puts(text, "");
     for (size_t i = 0; i < args->n_given; i++) {
         for (size_t j = 0; j < (is_for_run ? OF_RUNS : CS_LEN(names)); j++) {
@@ -114,6 +114,10 @@ static void add_options(const struct cs_assess_order *order, struct cs_text *tex
                 cs_add_option(text, names[j], args->given[i].value);
             }
         }
+    }
+    if (is_for_run && cs_is_degraded(cs_source_design(args->arena, order->request.source,
+                                                      CS_NO_CHANGES, nullptr))) {
+        cs_add_option(text, "repaired", nullptr);
     }
     if (is_for_run && cs_source_kind(order->request.source) == CS_FILE_SCENARIO) {
         cs_add_option(text, "set", "actions=[]");

@@ -84,6 +84,7 @@ struct cs_design_review *cs_design_review_of(struct cs_arena *arena, const struc
     *result = (struct cs_design_review){.file = review->file,
                                         .title = review->title,
                                         .imported = review->imported,
+                                        .date = review->date,
                                         .n_assumed = review->n_assumed};
     result->lacks_xprotect = review->design != nullptr && review->design->n_components == 0;
     result->checks = CS_NEW_ARRAY(arena, struct cs_design_check, CS_CHECKS);

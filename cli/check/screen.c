@@ -148,8 +148,11 @@ static void print_review(struct cs_paper *paper, const struct screen *screen)
         paper, 0, CS_INK_PLAIN,
         cs_arena_printf(
             screen->arena,
-            "Checks: %zu passed. Not checked: targets, load, retention. Assumed values: %zu",
-            review->passed, review->n_assumed));
+            "Checks: %zu passed, as of %s. Not checked: targets, load, retention%s. Assumed "
+            "values: %zu",
+            review->passed, review->date,
+            review->lacks_xprotect ? "" : ", Milestone's list of supported software",
+            review->n_assumed));
 }
 
 /* Prints the counts of the `most` worst files. */

@@ -3,7 +3,7 @@
 
 #include "cli/cli.h"
 #include "cli/init/first.h"
-#include "scenarios/src/reader/design/targets.h"
+#include "scenarios/src/reader/design/target_words.h"
 #include "sim/base/json_writer.h"
 #include "sim/base/spelling.h"
 #include "study/faults/catalogue.h"
@@ -108,82 +108,22 @@ const char *cs_first_take_fault(struct cs_arena *arena, struct cs_first *first, 
 
 /* ---- Targets ---- */
 
-static void put_limit(struct cs_arena *arena, const struct cs_target_part *part,
-                      struct cs_text *out)
-{
-    if (strcmp(part->member, "DataLossAfter") != 0) {
-        cs_json_text(out, part->member, part->limit);
-        return;
-    }
-    cs_json_begin(out, part->member, "[");
-    for (const char *at = part->limit; *at != '\0'; at += *at == ',') {
-        size_t length = strcspn(at, ",");
-        cs_json_text(out, nullptr, cs_arena_text(arena, at, length));
-        at += length;
-    }
-    cs_text_puts(out, "]");
-}
-
-/* The limits as the "Targets" of a design: those of a service together. */
-static const char *targets_json(struct cs_arena *arena, const struct cs_target_part *parts,
-                                size_t n)
-{
-    struct cs_text out = {0};
-    cs_json_begin(&out, nullptr, "{");
-    for (size_t i = 0; i < n; i++) {
-        size_t first = 0;
-        while (strcmp(parts[first].service, parts[i].service) != 0) {
-            first++;
-        }
-        if (first < i) {
-            continue;
-        }
-        cs_json_begin(&out, parts[i].service, "{");
-        for (size_t k = i; k < n; k++) {
-            if (strcmp(parts[k].service, parts[i].service) == 0) {
-                put_limit(arena, &parts[k], &out);
-            }
-        }
-        cs_text_puts(&out, "}");
-    }
-    cs_text_puts(&out, "}");
-    return cs_text_keep(arena, &out);
-}
-
-/* Later targets replace earlier ones, so those for one recording server go to the end. */
-static void put_exceptions_last(struct cs_target_part *parts, size_t count)
-{
-    size_t end = count;
-    for (size_t i = count; i-- > 0;) {
-        const struct cs_target_part part = parts[i];
-        if (cs_caseless_begins(part.service, "Recording on ") ||
-            cs_caseless_begins(part.service, "Recording,")) {
-            end--;
-            memmove(&parts[i], &parts[i + 1], (end - i) * sizeof part);
-            parts[end] = part;
-        }
-    }
-}
-
 const char *cs_first_targets_json(struct cs_arena *arena, const char *service, const char *text,
                                   const char **wrong)
 {
-    struct cs_target_part *parts = CS_NEW_ARRAY(arena, struct cs_target_part, strlen(text) + 2);
-    size_t n = 0;
+    const char **targets = nullptr;
+    size_t count = 0;
     for (const char *at = text; *at != '\0'; at += *at == ';') {
         size_t length = strcspn(at, ";");
         const char *target = cs_arena_text(arena, at, length);
-        bool named = strchr(target, '=') != nullptr;
-        const char *whole = named ? target
-                                  : cs_arena_printf(arena, "%s=%s",
-                                                    service == nullptr ? "" : service, target);
-        n += cs_target_parts(arena, whole, parts + n);
+        CS_APPEND(arena, targets, count) = strchr(target, '=') != nullptr
+                                               ? target
+                                               : cs_arena_printf(arena, "%s=%s",
+                                                                 service == nullptr ? "" : service,
+                                                                 target);
         at += length;
     }
-    put_exceptions_last(parts, n);
-    *wrong = n == 0 ? "expected a target, such as 5m or Log in=5m"
-                    : cs_target_parts_clash(arena, parts, n);
-    return *wrong != nullptr ? nullptr : targets_json(arena, parts, n);
+    return cs_targets_json(arena, targets, count, wrong);
 }
 
 const char *cs_first_take_targets(struct cs_arena *arena, struct cs_first *first,

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cli/init/renewal.h"
+#include "cli/input.h"
 #include "cli/options.h"
 #include "cli/outputs.h"
 #include "cli/paths.h"
@@ -223,10 +224,12 @@ static bool keep_case(void *context, size_t job, const void *result)
 }
 
 /* Runs the plan as `clustersim test --strict` does. */
-static struct cs_suite run_plan(struct cs_arena *arena, struct cs_plan *plan)
+static struct cs_suite run_plan(const struct cs_args *args, struct cs_plan *plan)
 {
+    struct cs_arena *arena = args->arena;
     const struct cs_case_rules rules = {.rules = plan->rules,
                                         .n_rules = plan->n_rules,
+                                        .today = cs_review_date(args),
                                         .max_events = CS_TEST_EVENTS,
                                         .repeat = 1,
                                         .strict = true,
@@ -327,7 +330,7 @@ static int tell(const struct cs_args *args, const struct cs_renewal *renewal)
     struct cs_plan plan = {.arena = arena};
     plan.rules = cs_rule_ids(arena, &plan.n_rules);
     plan_folder(renewal, cs_args_value(args, "design"), &plan);
-    const struct cs_suite suite = run_plan(arena, &plan);
+    const struct cs_suite suite = run_plan(args, &plan);
     if (suite.interrupted) {
         cs_say("interrupted: the tests are written, but were not run");
         return CS_EXIT_INTERRUPTED;

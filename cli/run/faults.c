@@ -163,7 +163,7 @@ static bool has_actions(struct cs_arena *arena, const struct cs_source *source)
                                              ? cs_source_scenario(arena, source, CS_NO_CHANGES,
                                                                   nullptr)
                                              : nullptr;
-    return scenario != nullptr && scenario->n_actions > 0;
+    return scenario != nullptr && scenario->n_actions > scenario->n_found_actions;
 }
 
 const struct cs_source *cs_open_with_faults(const struct cs_args *args, struct cs_arena *arena,

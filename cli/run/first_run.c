@@ -53,7 +53,7 @@ bool cs_first_run_read(const struct cs_args *args, struct cs_first_run *run)
 static bool changes_the_run(const char *option)
 {
     static const char *const names[] = {"until",  "set",         "permute", "failures",
-                                        "target", "replication", "fault"};
+                                        "target", "replication", "fault",   "repaired"};
     for (size_t i = 0; i < CS_LEN(names); i++) {
         if (strcmp(option, names[i]) == 0) {
             return true;

@@ -49,7 +49,8 @@ struct cs_load_options cs_case_load_options(const struct cs_planned *planned,
                                     .n_sets = planned->n_sets,
                                     .rules = rules->rules,
                                     .n_rules = rules->n_rules,
-                                    .regular = true};
+                                    .regular = true,
+                                    .is_as_found = true};
 }
 
 static const struct cs_scenario *load(struct cs_running *run, struct cs_arena *arena,
@@ -62,6 +63,12 @@ static const struct cs_scenario *load(struct cs_running *run, struct cs_arena *a
 
 /* ---- Running ---- */
 
+/* Another seed has no particular repetition. */
+static uint32_t replication_of(const struct cs_running *run)
+{
+    return run->planned->has_seed || run->scenario == nullptr ? 0 : run->scenario->replication;
+}
+
 static struct cs_trace *execute(struct cs_running *run, struct cs_arena *arena,
                                 const struct cs_scenario *scenario, struct cs_run_summary *summary)
 {
@@ -72,6 +79,7 @@ static struct cs_trace *execute(struct cs_running *run, struct cs_arena *arena,
     }
     struct cs_run_options options = {
         .seed = run->planned->has_seed ? run->planned->seed : scenario->seed,
+        .replication = replication_of(run),
         .until = scenario->until,
         .sink = cs_trace_add,
         .sink_argument = trace,
@@ -200,7 +208,9 @@ static void add_run(const struct cs_running *run, struct cs_text *command)
     for (size_t i = 0; i < planned->n_sets; i++) {
         cs_add_option(command, "set", planned->sets[i]);
     }
-    cs_text_puts(command, run->is_regular ? " --replication 0" : "");
+    if (run->is_regular || replication_of(run) > 0) {
+        cs_text_printf(command, " --replication %" PRIu32, replication_of(run));
+    }
 }
 
 static const char *replay_of(const struct cs_running *run)

@@ -185,8 +185,8 @@ static void write_names(const struct cs_text *text)
     struct cs_text why = {0};
     bool good = cs_os_make_folder(folder, &why) &&
                 (cs_os_type(ignore) == CS_OS_FILE ||
-                 cs_output_now(CS_OUTPUT_RESULT, ignore, all, strlen(all), &why)) &&
-                cs_output_now(CS_OUTPUT_RESULT, file, text->bytes, text->length, &why);
+                 cs_output_now(CS_OUTPUT_WORKING, ignore, all, strlen(all), &why)) &&
+                cs_output_now(CS_OUTPUT_WORKING, file, text->bytes, text->length, &why);
     (void)good; /* a folder that is read only remembers nothing */
     cs_text_free(&why);
 }

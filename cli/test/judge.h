@@ -39,6 +39,7 @@ struct cs_planned {
 struct cs_case_rules {
     const char *const *rules; /* the ids of the oracle's rules */
     size_t n_rules;
+    const char *today;   /* the date of design reviews */
     uint64_t max_events; /* a run with more events fails */
     cs_time max_time;    /* a longer scenario fails; 0: no limit */
     uint64_t seeds;  /* runs of each test case with the random seeds 1, 2, 3 …; 0: one, its own */

@@ -101,7 +101,8 @@ static const struct cs_suite_case *result_of(struct cs_plan *plan, struct cs_are
     cs_target_case_judge(
         scratch,
         &(struct cs_judged_target){
-            file, &limits->subjects[limit->subject], limit,
+            file, cs_is_degraded(evaluation->scenario->design) ? " --repaired" : "",
+            &limits->subjects[limit->subject], limit,
             &evaluation->judged.limit_verdicts[planned->target_limit],
             evaluation->causes == nullptr ? nullptr : &evaluation->causes[limit->subject],
             replay_for(scratch, planned, evaluation, limit)},
@@ -276,7 +277,8 @@ bool cs_review_run(struct cs_running *run, struct cs_diags *diags)
 {
     const struct cs_planned *planned = run->planned;
     const struct cs_review *found = cs_review_load(
-        run->arena, planned->design, &(struct cs_load_options){.regular = true}, diags);
+        run->arena, planned->design,
+        &(struct cs_load_options){.regular = true, .today = run->rules->today}, diags);
     run->result->replay = command_for(run->arena, "clustersim check", planned->design, " --strict");
     if (found == nullptr) {
         return false;

@@ -88,16 +88,20 @@ const struct cs_replay_option *cs_analysis_replay_options(const struct cs_analys
 {
     const struct cs_args *asked = analysis->asked;
     struct cs_replay_option *options = CS_NEW_ARRAY(asked->arena, struct cs_replay_option,
-                                                    asked->n_given + 2);
+                                                    asked->n_given + 3);
     *count = 0;
     for (size_t i = 0; i < asked->n_given; i++) {
-        if (cs_analysis_depends_on(asked->given[i].option->name)) {
+        if (cs_analysis_depends_on(asked->given[i].option->name) ||
+            strcmp(asked->given[i].option->name, "encoding") == 0) {
             options[(*count)++] = (struct cs_replay_option){asked->given[i].option->name,
                                                             asked->given[i].value};
         }
     }
     if (analysis->scenario->n_actions > 0) {
         options[(*count)++] = (struct cs_replay_option){"set", "actions=[]"};
+    }
+    if (cs_is_degraded(analysis->scenario->design)) {
+        options[(*count)++] = (struct cs_replay_option){"repaired", nullptr};
     }
     if (has_own_expectations(analysis->scenario)) {
         options[(*count)++] = (struct cs_replay_option){"set", "expect=[]"};

@@ -61,6 +61,7 @@ $readEvents = { param($Log, [long]$Days)
     $query = "*[System[(Provider[@Name='Microsoft-Windows-FailoverClustering'] or " +
         "(Provider[@Name='Microsoft-Windows-Kernel-General'] and (EventID=12 or EventID=13)) or " +  # start and end
         "(Provider[@Name='Microsoft-Windows-Kernel-Power'] and (EventID=41)) or " +  # an unexpected restart
+        "(Provider[@Name='User32'] and (EventID=1074)) or " +  # who asked for a restart
         "(Provider[@Name='EventLog'] and (EventID=6008)) or (Provider[@Name='Service Control Manager'] and " +
         "(EventID=7000 or (EventID>=7022 and EventID<=7024) or EventID=7031 or EventID=7034 or EventID=7036))) and " +
         "TimeCreated[timediff(@SystemTime) <= $($Days * 86400000)]]]"

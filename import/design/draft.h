@@ -145,6 +145,7 @@ struct cs_draft {
     struct cs_draft_resource *resources; /* the exported ones */
     size_t n_resources;
     struct cs_draft_resource *witness, *sql, *components[CS_DRAFT_COMPONENTS];
+    bool has_witness_failed;
     /* With availability groups in place of `sql`: they, and their instance. */
     struct cs_draft_replication *replication;
     const struct cs_draft_resource *engine;

@@ -144,17 +144,15 @@ static void add_node(struct cs_draft *draft, const struct cs_export_row *row, co
     draft->all_nodes |= (uint64_t)1 << draft->n_nodes++;
     int64_t weight = 1;
     draft->has_votes |= !cs_export_number(row, "NodeWeight", &weight) || weight != 0;
-    if (cs_export_is(row, "State", "Paused", 2)) {
-        cs_draft_note(draft, CS_IMPORT_ATTENTION, CS_DRAFT_ESSENTIAL,
-                      "{} [was|were] paused at the export, so no role could fail over to "
-                      "[it|them]. In the design, no node is paused.",
-                      node->name);
-    } else if (cs_export_text(row, "State") != nullptr && !cs_export_is(row, "State", "Up", 0)) {
-        cs_draft_note(draft, CS_IMPORT_ATTENTION, CS_DRAFT_ESSENTIAL,
-                      "{} [was|were] not up at the export. In the design, all nodes are up when a "
-                      "run begins.",
-                      node->name);
-    }
+}
+
+/* NULL for a node that is up. */
+static const char *state_of(const struct cs_export_row *row)
+{
+    return cs_export_is(row, "State", "Paused", 2) ? "Paused"
+           : cs_export_text(row, "State") != nullptr && !cs_export_is(row, "State", "Up", 0)
+               ? "Down"
+               : nullptr;
 }
 
 bool cs_draft_read_nodes(struct cs_draft *draft)
@@ -356,6 +354,7 @@ void cs_draft_put_all_nodes(struct cs_draft *draft, struct cs_text *out)
         const struct cs_draft_node *node = &draft->nodes[n];
         cs_json_begin(out, nullptr, "{");
         cs_json_text(out, "Name", node->name);
+        cs_draft_put_text(out, "State", state_of(node->row));
         cs_draft_put_text(out, "Domain", cs_export_text(draft->cluster, "Domain"));
         cs_draft_put_text(out, "Hardware", hardware_of(draft, node->row));
         cs_draft_put_text(out, "FaultDomain", node->site);

@@ -437,13 +437,10 @@ static void note_replicas(struct cs_draft *draft, struct cs_draft_availability *
                           "The export has no state of [replica|replicas] {}. In the design, [it "
                           "is|they are] healthy.",
                           name);
-        } else if (it != primary && it->suspended_for > 0) {
-            cs_draft_note(
-                draft, CS_IMPORT_ATTENTION, CS_DRAFT_ESSENTIAL,
-                "Data movement to {} was suspended at the export. The design keeps it suspended.",
-                name);
-        } else if (it->n_joined < group->n_databases || it->suspended_for > 0 ||
-                   (it->is_behind && it->is_synchronous && primary->is_synchronous)) {
+        } else if (it->suspended_for > 0
+                       ? it == primary
+                       : it->n_joined < group->n_databases ||
+                             (it->is_behind && it->is_synchronous && primary->is_synchronous)) {
             cs_draft_note(draft, CS_IMPORT_ATTENTION, CS_DRAFT_ESSENTIAL,
                           "Not all databases of {} were joined and synchronized at the export. In "
                           "the design they are, so a real failover may fail or lose data.",
@@ -578,6 +575,7 @@ static void put_replica(struct cs_draft *draft, struct cs_text *out,
                  replica->is_synchronous ? "SYNCHRONOUS_COMMIT" : "ASYNCHRONOUS_COMMIT");
     cs_json_text(out, "FailoverMode", replica->is_automatic ? "AUTOMATIC" : "MANUAL");
     if (replica->suspended_for > 0 && !is_primary) {
+        cs_json_text(out, "State", "Suspended");
         cs_json_text(out, "SuspendedFor",
                      cs_arena_printf(draft->arena, "%" PRId64 "s", replica->suspended_for));
     }

@@ -164,12 +164,13 @@ static void note_state(struct cs_draft *draft, const struct cs_draft_resource *r
         (r->type == CS_DRAFT_ADDRESS && !cs_export_is(r->row, "State", "Failed", 4))) {
         return;
     }
+    if (r == draft->witness) {
+        draft->has_witness_failed = true;
+        return;
+    }
     cs_draft_note(draft, CS_IMPORT_ATTENTION, CS_DRAFT_ESSENTIAL,
-                  r == draft->witness
-                      ? "The witness {} was not online at the export. In the design it is, so the "
-                        "real cluster may lose quorum where results show a failover."
-                      : "{} [was|were] not online at the export. In the design, [it is|they are] "
-                        "online when a run begins.",
+                  "{} [was|were] not online at the export. In the design, [it is|they are] online "
+                  "when a run begins.",
                   r->exported);
 }
 

@@ -198,6 +198,7 @@ void cs_draft_put_quorum(struct cs_draft *draft, struct cs_text *out)
     cs_json_begin(out, "Quorum", "{");
     cs_json_text(out, "QuorumType", quorum_type(draft));
     cs_draft_put_text(out, "QuorumResource", witness == nullptr ? nullptr : witness->name);
+    cs_draft_put_text(out, "State", draft->has_witness_failed ? "Failed" : nullptr);
     if (witness != nullptr && witness->type == CS_DRAFT_SHARE_WITNESS) {
         cs_draft_put_text(out, "SharePath", cs_export_text(&witness->parameters, "SharePath"));
     }

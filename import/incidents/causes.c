@@ -243,6 +243,9 @@ static int weight_for_request(const struct search *s, const struct cs_log_line *
 static int weight_of_windows(const struct search *s, const struct cs_log_line *line)
 {
     const enum cs_incident_type type = s->incident->type;
+    if (line->message->type == CS_MESSAGE_HOST_REQUEST) {
+        return cs_is_within(line, s->main, CS_PENDING) ? DECISIVE + 2 : 0;
+    }
     if (line->message->type == CS_MESSAGE_HOST_RESTARTED) {
         return type <= CS_INCIDENT_HOST_FAILED ? DECISIVE + 2 : 0;
     }

@@ -181,8 +181,9 @@ static enum cs_incident_type trouble_of_windows(const struct cs_message *message
                            cs_application_kind(message->subject) != CS_APPLICATION_HELPER,
                        CS_INCIDENT_APPLICATION_STOPPED);
     }
-    return message->type == CS_MESSAGE_APPLICATION_FAILED ? CS_INCIDENT_APPLICATION_FAILED
-                                                          : CS_INCIDENT_HOST_FAILED;
+    return message->type == CS_MESSAGE_APPLICATION_FAILED
+               ? CS_INCIDENT_APPLICATION_FAILED
+               : type_if(message->type != CS_MESSAGE_HOST_REQUEST, CS_INCIDENT_HOST_FAILED);
 }
 
 enum cs_incident_type cs_trouble_of(const struct cs_message *message)

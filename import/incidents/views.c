@@ -304,6 +304,8 @@ struct cs_view_change cs_views_read(struct cs_view_tracker *tracker, const struc
     case CS_MESSAGE_SQL_ERROR:
         cs_view_read_instance(tracker, line, &change);
         break;
+    case CS_MESSAGE_HOST_REQUEST: /* it can be postponed or aborted */
+        break;
     case CS_MESSAGE_HOST_STATE:
     case CS_MESSAGE_HOST_LOST:
     case CS_MESSAGE_HOST_RESTARTED:

@@ -11,8 +11,9 @@ enum { MOST_COMPARED = 512 }; /* records around one time */
 /* Where the records of a service or computer go. */
 struct cs_subject_episode {
     uint32_t group;
-    const struct cs_log_line *last; /* the last trouble; of a computer, its start after that */
-    const struct cs_log_line *lost; /* of a computer: while it isn't in a group yet */
+    const struct cs_log_line *last;    /* the last trouble; of a computer, its start after that */
+    const struct cs_log_line *lost;    /* of a computer: while it isn't in a group yet */
+    const struct cs_log_line *request; /* of a computer: to shut down, while it isn't in a group */
     CS_LIST_OF(struct cs_log_subject *) services; /* that ended with it */
     bool has_local;     /* of a computer: a service that no cluster moves */
     bool is_of_cluster; /* the group is */
@@ -189,6 +190,21 @@ static void take_shutdown(struct pass *pass, const struct cs_log_line *line)
     }
 }
 
+/* A request to shut down explains what the computer or its node logs next. */
+static void take_request(struct pass *pass, const struct cs_log_line *line)
+{
+    const size_t first = grouped_until(pass, line->at - 1);
+    for (size_t i = first; i < pass->grouped.count && i < first + MOST_COMPARED &&
+                           cs_is_within(line, grouped_at(pass, i), CS_NOTICED);
+         i++) {
+        if (is_written_by(pass, line, grouped_at(pass, i)->node)) {
+            *owner_of(pass, line) = *owner_of(pass, grouped_at(pass, i));
+            return;
+        }
+    }
+    episode_of_writer(pass, line)->request = line;
+}
+
 /* ---- A service ---- */
 
 /* Whether the record of the cluster or of SQL Server is about the end of the service in `end`. */
@@ -279,6 +295,11 @@ static void take_end(struct pass *pass, const struct cs_log_line *line,
     }
     episode->last = line;
     *owner_of(pass, line) = episode->group;
+    struct cs_subject_episode *computer = episode_of_writer(pass, line);
+    if (cs_is_within(computer->request, line, CS_NOTICED)) {
+        *owner_of(pass, computer->request) = episode->group;
+        computer->request = nullptr;
+    }
 }
 
 /* A service that the cluster has stopped may start on this node again weeks later. */
@@ -298,7 +319,9 @@ static void take(struct pass *pass, const struct cs_log_line *line)
 {
     const enum cs_message_type type = line->message->type;
     const struct cs_view_change change = cs_views_read(&pass->tracker, line);
-    if (type == CS_MESSAGE_HOST_STATE && !change.continues) {
+    if (type == CS_MESSAGE_HOST_REQUEST) {
+        take_request(pass, line);
+    } else if (type == CS_MESSAGE_HOST_STATE && !change.continues) {
         take_shutdown(pass, line);
     } else if (type < CS_MESSAGE_APPLICATION_STATE) {
         take_host(pass, line, &change);

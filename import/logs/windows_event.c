@@ -9,6 +9,7 @@
 #include "sim/base/caseless.h"
 
 enum { WINDOWS_STARTED = 12, WINDOWS_STOPPED = 13, LEVEL_INFORMATION = 4 };
+enum { SHUTDOWN_REQUESTED = 1074, LOG_STARTED = 6005, LOG_STOPPED = 6006 };
 
 /* An id means something only together with its provider. */
 enum provider { UNNAMED, CLUSTER, SERVICE_MANAGER, KERNEL, POWER, EVENT_LOG, OTHER };
@@ -78,6 +79,33 @@ static bool tells_restart(const struct cs_logged_event *event, enum provider pro
             (provider == EVENT_LOG || provider == UNNAMED));
 }
 
+/* The account of event 1074, from its values or its English text; NULL: unknown. */
+static const char *account_of(const struct cs_logged_event *event,
+                              char out[CS_PATTERN_TEXT_MOST + 1])
+{
+    constexpr size_t ACCOUNT = 6;
+    if (event->n_values > ACCOUNT) {
+        return event->values[ACCOUNT];
+    }
+    static const char before[] = " on behalf of user ";
+    const char *from = strstr(event->text, before);
+    const char *to = from == nullptr ? nullptr : strstr(from, " for the following reason");
+    if (to == nullptr || to < from + strlen(before) || to - from > CS_PATTERN_TEXT_MOST) {
+        return nullptr;
+    }
+    from += strlen(before);
+    memcpy(out, from, (size_t)(to - from));
+    out[to - from] = '\0';
+    return out;
+}
+
+static bool is_request(const struct cs_logged_event *event)
+{
+    return event->id == SHUTDOWN_REQUESTED &&
+           (event->provider == nullptr ? strstr(event->text, " has initiated the ") != nullptr
+                                       : cs_same_name(event->provider, "User32"));
+}
+
 static bool message_of(const struct cs_logged_event *event, struct cs_pattern_match *match,
                        struct cs_message *message)
 {
@@ -89,6 +117,24 @@ static bool message_of(const struct cs_logged_event *event, struct cs_pattern_ma
                                        .to = event->id == WINDOWS_STARTED ? "Running" : "Off",
                                        .text = event->text};
         return event->id == WINDOWS_STARTED || event->id == WINDOWS_STOPPED;
+    }
+    if (provider == EVENT_LOG && (event->id == LOG_STARTED || event->id == LOG_STOPPED)) {
+        *message = (struct cs_message){.type = CS_MESSAGE_HOST_STATE,
+                                       .to = event->id == LOG_STARTED ? "Running" : "ShuttingDown",
+                                       .text = event->text};
+        return true;
+    }
+    if (is_request(event)) {
+        constexpr size_t TYPE = 4;
+        const bool restarts = strstr(event->text, "initiated the restart") != nullptr ||
+                              (event->n_values > TYPE &&
+                               cs_same_name(event->values[TYPE], "restart"));
+        *message = (struct cs_message){.type = CS_MESSAGE_HOST_REQUEST,
+                                       .event_id = event->id,
+                                       .to = restarts ? "Running" : nullptr,
+                                       .detail = account_of(event, match->kept[0]),
+                                       .text = event->text};
+        return true;
     }
     if (tells_restart(event, provider)) {
         *message = (struct cs_message){

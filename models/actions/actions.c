@@ -16,11 +16,10 @@
 
 /* ---- When ---- */
 
-void cs_actions_index(struct cs_world *w, struct cs_arena *arena)
+void cs_actions_link(struct cs_world *w)
 {
     int count = w->scenario->n_actions;
-    int *first = CS_NEW_ARRAY(arena, int, (size_t)count + 1);
-    int *next = CS_NEW_ARRAY(arena, int, (size_t)count + 1);
+    int *first = w->first_after, *next = w->next_after;
     for (int i = 0; i < count; i++) {
         first[i] = next[i] = CS_NONE;
     }
@@ -31,9 +30,14 @@ void cs_actions_index(struct cs_world *w, struct cs_arena *arena)
             first[action->after] = i;
         }
     }
+}
+
+void cs_actions_index(struct cs_world *w, struct cs_arena *arena)
+{
+    w->first_after = CS_NEW_ARRAY(arena, int, (size_t)w->scenario->n_actions + 1);
+    w->next_after = CS_NEW_ARRAY(arena, int, (size_t)w->scenario->n_actions + 1);
+    cs_actions_link(w);
     cs_standing_index(w);
-    w->first_after = first;
-    w->next_after = next;
 }
 
 /* A sum beyond the last time of a trace never comes. */

@@ -10,6 +10,8 @@ void cs_action_place(struct cs_world *w, uint32_t action);
 /* Has the action performed `delay` from now, as a hazard's step. */
 void cs_action_again(struct cs_world *w, uint32_t action);
 
+/* Renews first_after and next_after, after the actions have changed. */
+void cs_actions_link(struct cs_world *w);
 /* Makes first_after and next_after; cs_world_new calls it. */
 void cs_actions_index(struct cs_world *w, struct cs_arena *arena);
 void cs_actions_place(struct cs_world *w);

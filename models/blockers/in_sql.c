@@ -128,6 +128,9 @@ static bool files_block(struct cs_walk *walk, uint32_t d, int machine)
         (void)cs_resource_blocks(walk, own_disk);
     } else if (database->disk != CS_NONE && machine < design->n_nodes) {
         (void)cs_disk_blocks(walk, database->disk, machine);
+        if (cs_loose_disk(design, database->log_disk) != CS_NONE) {
+            (void)cs_disk_blocks(walk, database->log_disk, machine);
+        }
     } else if (database->group != CS_NONE) {
         (void)copy_blocks(walk, d, cs_replica_on(&design->sql.groups[database->group], machine),
                           machine);

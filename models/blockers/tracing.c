@@ -10,7 +10,7 @@ static const struct cs_map *typed_subjects(struct cs_arena *arena, const struct 
     struct cs_map *subjects = cs_map_new(arena, (size_t)design->n_targets);
     for (int i = 0; i < design->n_targets; i++) {
         const struct cs_service_target *target = &design->targets[i];
-        bool is_typed = target->loss_after != 0;
+        bool is_typed = cs_has_typed_losses(&target->losses);
         for (int type = 0; type < CS_AFTER_TYPES; type++) {
             is_typed = is_typed || target->after[type] > 0;
         }

@@ -11,10 +11,11 @@ enum { CS_REPLICAS_MAX = 9 }; /* of one group (A2) */
 
 struct cs_replica {
     int node;
-    bool is_synchronous;   /* SYNCHRONOUS_COMMIT */
-    bool is_automatic;     /* AUTOMATIC failover; only with synchronous commit */
-    bool lacks_logins;     /* the instance on its node doesn't know the application's account */
-    cs_time suspended_for; /* data movement, when the run begins; 0: it is not suspended */
+    bool is_synchronous;     /* SYNCHRONOUS_COMMIT */
+    bool is_automatic;       /* AUTOMATIC failover; only with synchronous commit */
+    bool lacks_logins;       /* the instance on its node doesn't know the application's account */
+    bool is_found_suspended; /* "State": it stays so only until the repair */
+    cs_time suspended_for;   /* data movement, when the run begins; 0: it is not suspended */
 };
 
 struct cs_availability_group {

@@ -524,3 +524,17 @@ bool cs_is_bare_cluster(const struct cs_design *design)
 {
     return design->n_resources == 0 && !design->lacks_cluster;
 }
+
+bool cs_is_degraded(const struct cs_design *design)
+{
+    bool is = design->is_witness_found_failed;
+    for (int n = 0; n < design->n_nodes; n++) {
+        is = is || design->nodes[n].found != CS_FOUND_UP;
+    }
+    for (int g = 0; g < design->sql.n_groups; g++) {
+        for (int k = 0; k < design->sql.groups[g].n_replicas; k++) {
+            is = is || design->sql.groups[g].replicas[k].is_found_suspended;
+        }
+    }
+    return is;
+}

@@ -11,6 +11,7 @@
 #include "sim/base/arena.h"
 #include "sim/base/caseless.h"
 #include "sim/base/dist.h"
+#include "vocabulary/loss_limits.h"
 #include "vocabulary/periods.h"
 #include "vocabulary/runbook.h"
 #include "vocabulary/software.h"
@@ -286,6 +287,7 @@ struct cs_xprotect {
     bool present;
     const char *product, *version; /* "XProtect Corporate", "2022 R1"; NULL when not given */
     bool assumes_product, assumes_version;
+    bool lacks_standbys; /* the product has no failover recording servers, so none runs (X239) */
     struct cs_setting *props;
     int account;          /* place in accounts; CS_NONE: NT AUTHORITY\NETWORK SERVICE */
     bool storage_access;  /* the account may use the shared storage */
@@ -307,12 +309,16 @@ struct cs_xprotect {
     int cameras;         /* of all of them; else 0 */
 };
 
+/* The state in which a node was found. It lasts only until the repair. */
+enum cs_found_state { CS_FOUND_UP, CS_FOUND_DOWN, CS_FOUND_PAUSED };
+
 struct cs_node {
     const char *name;
     const char *full_name;       /* "N1.example.com"; NULL when no domain is given */
     struct cs_setting *props;    /* CS_PROPS of them; those of other scopes are unused */
     struct cs_duration *timings; /* CS_TIMINGS of them */
     bool is_virtual;             /* "Hardware": "Virtual", or it is on a virtualisation host */
+    enum cs_found_state found; /* "State" */
     bool starts_off; /* "StartsOff": true: the node is switched off when the run begins */
 };
 
@@ -431,7 +437,6 @@ struct cs_not_simulated {
 /* Why the owner lives with the miss of each limit; NULL: it is not accepted. */
 struct cs_accepted_misses {
     const char *outage[CS_AFTER_TYPES]; /* by the type for which the limit is given */
-    const char *data_loss, *availability;
 };
 
 /* What the owner of the cluster asks for: of a service that people use, else of a role. */
@@ -442,17 +447,15 @@ struct cs_service_target {
     unsigned own_limits; /* 1 << t for each outage limit of such a target */
     cs_time longest_outage;        /* microseconds; 0: no target */
     cs_time after[CS_AFTER_TYPES]; /* the same after such a failure; 0: see cs_outage_limit */
-    cs_time data_loss;             /* microseconds of work or footage lost at once; 0: no target */
-    /* 1 << t for each type of failure that "DataLossAfter" names; 0: `data_loss` is for all. */
-    unsigned loss_after;
-    const char *loss_after_wire; /* the same as in traces; NULL for 0 */
+    struct cs_loss_limits losses;
+    const char *loss_after_wire; /* the types that an only such limit names, as in traces; NULL */
+    bool has_own_losses, has_own_uptimes; /* as `own_limits` */
     cs_time edge_storage;        /* of the cameras, if it is the recording of a server; else 0 */
     bool survives_site;          /* the cameras keep their power in a site failure */
     const char **databases;      /* that keep its data: "database/Surveillance" */
     int n_databases;
     const char *unstored; /* what nobody stores while it is unavailable, "footage"; NULL: nothing */
-    int64_t availability; /* share of the time, in millionths; 0: no target */
-    struct cs_period_rule rule; /* by which that is judged */
+    struct cs_uptime uptimes[CS_PERIODS]; /* by the period of their rule */
     struct cs_accepted_misses accepted;
     struct {
         const char *file; /* NULL: unknown */
@@ -479,6 +482,27 @@ unsigned cs_types_limited_by(const struct cs_service_target *target, enum cs_fai
 
 /* Whether the target limits the loss of data after a failure of the type. */
 bool cs_limits_loss_after(const struct cs_service_target *target, enum cs_failure_type type);
+
+/* The limit for lost data that applies then; NULL: none. */
+const struct cs_loss_limit *cs_loss_limit_after(const struct cs_service_target *target,
+                                                enum cs_failure_type type);
+
+/* Its value, or else that of the strictest limit. */
+cs_time cs_loss_allowed(const struct cs_service_target *target, enum cs_failure_type type);
+
+/* The strictest limit for lost data; 0: there is none. */
+cs_time cs_least_loss(const struct cs_loss_limits *losses);
+
+/* Whether a limit for lost data names a type of failure. */
+bool cs_has_typed_losses(const struct cs_loss_limits *losses);
+
+/* Whether both have the same limits, whatever is accepted. */
+bool cs_are_same_losses(const struct cs_loss_limits *a, const struct cs_loss_limits *b);
+bool cs_are_same_uptimes(const struct cs_uptime a[CS_PERIODS],
+                         const struct cs_uptime b[CS_PERIODS]);
+
+/* The highest availability that the target asks for, in millionths; 0: none. */
+int64_t cs_highest_uptime(const struct cs_service_target *target);
 
 /* How much of an outage after such a failure Edge Storage fills afterwards, at most. */
 cs_time cs_gap_filled(const struct cs_service_target *target, enum cs_failure_type type);
@@ -515,6 +539,8 @@ struct cs_design {
     struct cs_setting *props; /* of the cluster */
     enum cs_quorum_type quorum_type;
     int witness; /* resource; CS_NONE */
+    bool keeps_roles_together; /* operators follow a role that fails over alone with the others */
+    bool is_witness_found_failed; /* "State" of the quorum */
     /* A witness that the design names without listing a resource for it: cs_design_complete makes
      * the resource (and the core group) from these and sets `witness`. CS_NONE otherwise. */
     int witness_disk;    /* disk: QuorumType NodeAndDiskMajority or DiskOnly */
@@ -774,6 +800,7 @@ struct cs_expectation {
     const char *to;      /* the state, the event id, the verdict; NULL for outages */
     const char *after;   /* "action/<id>"; NULL: from the start */
     const char *cites;   /* what the expectation rests on; NULL */
+    const char *types;   /* the failures that one of several limits for lost data names; NULL */
     int64_t value;       /* microseconds or count */
     bool has_value;
     uint32_t line; /* of the scenario's file, for messages; 0: it does not stand there */
@@ -790,8 +817,10 @@ struct cs_scenario {
     cs_time starts_at; /* time of day at which the run begins, microseconds after midnight */
     cs_time starts_on; /* the moment of that midnight: "startsOn", else 2026-01-01 */
     uint64_t seed;
+    uint32_t replication; /* the repetition whose expectations `test` judges */
     const struct cs_action_spec *actions;
     int n_actions;
+    int n_found_actions; /* among them, to bring about the state in which the cluster was found */
     const struct cs_expectation *expectations;
     int n_expectations;
     /* The design's hazards strike: their steps stand at the end of `actions`, those of hazard h
@@ -813,5 +842,8 @@ static inline int cs_computer_struck(const struct cs_design *design,
                ? design->components[step->component].computer
                : step->computer;
 }
+
+/* Whether a node, the witness or a replica was found out of service. */
+bool cs_is_degraded(const struct cs_design *design);
 
 #endif

@@ -122,6 +122,15 @@ const struct cs_component *cs_recorder_of_service(const struct cs_design *design
     return nullptr;
 }
 
+bool cs_holds_recordings(const struct cs_design *design, int domain,
+                         const struct cs_component *recorder)
+{
+    return recorder->computer != CS_NONE &&
+           design->infrastructure.domains[domain].type != CS_DOMAIN_HOST &&
+           cs_domain_within(design, cs_machine_domain(design, design->n_nodes + recorder->computer),
+                            domain);
+}
+
 void cs_make_hot_standby(struct cs_design *design, int standby, int recorder, bool keeps_time)
 {
     struct cs_component *it = &design->components[standby];

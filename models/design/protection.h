@@ -37,4 +37,9 @@ void cs_make_hot_standby(struct cs_design *design, int standby, int recorder, bo
 /* The longest usual TakeoverTime of a hot standby. */
 #define CS_HOT_TAKEOVER_MOST (20 * CS_SECOND)
 
+/* Whether the fault domain is a rack, room or site with the video storage of the recording server.
+ * That is assumed to stand where the server does. */
+bool cs_holds_recordings(const struct cs_design *design, int domain,
+                         const struct cs_component *recorder);
+
 #endif

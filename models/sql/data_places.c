@@ -288,9 +288,11 @@ unsigned cs_database_destroyed(const struct cs_design *design, int database,
     if (!is_about(action, database)) {
         return 0;
     }
+    const int log = design->sql.databases[database].log_disk;
     return action->verb == CS_V_DAMAGE_DATABASE
                ? CS_COPIES_ALL
-               : cs_place_destroyed(design, cs_database_place(design, database), action);
+               : cs_place_destroyed(design, cs_database_place(design, database), action) |
+                     (log == CS_NONE ? 0 : storage_destroyed(design, log, action));
 }
 
 struct cs_lost_copies cs_data_destroyed(const struct cs_design *design, int database,
@@ -337,7 +339,7 @@ bool cs_target_covers(const struct cs_design *design, const struct cs_service_ta
                       int database)
 {
     const struct cs_database *it = &design->sql.databases[database];
-    for (int i = 0; target->data_loss > 0 && !it->is_tempdb && i < target->n_databases; i++) {
+    for (int i = 0; target->losses.count > 0 && !it->is_tempdb && i < target->n_databases; i++) {
         if (strcmp(target->databases[i] + strlen("database/"), it->name) == 0) {
             return true;
         }

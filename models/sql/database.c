@@ -73,9 +73,8 @@ static bool is_required(const struct cs_resource *resource, int provider)
     return named;
 }
 
-int cs_database_own_disk(const struct cs_design *design, int database)
+int cs_loose_disk(const struct cs_design *design, int disk)
 {
-    int disk = design->sql.databases[database].disk;
     if (disk == CS_NONE || design->sql.resource == CS_NONE) {
         return CS_NONE;
     }
@@ -88,12 +87,33 @@ int cs_database_own_disk(const struct cs_design *design, int database)
     return CS_NONE;
 }
 
+int cs_database_own_disk(const struct cs_design *design, int database)
+{
+    const struct cs_database *it = &design->sql.databases[database];
+    const int resource = cs_loose_disk(design, it->disk);
+    return resource != CS_NONE ? resource : cs_loose_disk(design, it->log_disk);
+}
+
 /* A cluster disk has a volume only from when its resource is online until it is stopped. */
 static bool is_mounted(const struct cs_world *w, uint32_t d, int disk)
 {
     int resource = w->databases[d].own_disk - 1;
-    return resource == CS_NONE || disk != design_of(w, d)->disk ||
+    return resource == CS_NONE || disk != w->design->resources[resource].disk ||
            w->resources[resource].process != CS_PROC_NONE;
+}
+
+static cs_time disk_fails_from(const struct cs_world *w, uint32_t d, int disk, int machine)
+{
+    return is_mounted(w, d, disk) ? cs_disk_fails_from(w, disk, machine) : cs_world_now(w);
+}
+
+/* The same for the disk of its log. One that SQL Server depends on takes the instance along. */
+static cs_time log_fails_from(const struct cs_world *w, uint32_t d, int machine)
+{
+    const int disk = design_of(w, d)->log_disk;
+    return w->databases[d].own_disk == 0 || cs_loose_disk(w->design, disk) == CS_NONE
+               ? CS_NEVER
+               : disk_fails_from(w, d, disk, machine);
 }
 
 /* From when on they cannot be read from the machine: now or before, later (the iSCSI initiator
@@ -105,7 +125,9 @@ static cs_time files_fail_from(const struct cs_world *w, uint32_t d, int machine
     if (design->disk != CS_NONE) {
         int disk = disk_of(w, d, machine);
         if (w->disks[disk].clustered || machine >= w->design->n_nodes) {
-            return is_mounted(w, d, disk) ? cs_disk_fails_from(w, disk, machine) : cs_world_now(w);
+            const cs_time data = disk_fails_from(w, d, disk, machine);
+            const cs_time log = log_fails_from(w, d, machine);
+            return data < log ? data : log;
         }
         there = cs_path_up(w, machine, disk) && !w->disks[disk].corrupt;
     } else if (design->group != CS_NONE) {

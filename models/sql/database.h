@@ -37,6 +37,9 @@ int cs_database_full_disk(const struct cs_world *w, int database);
 bool cs_database_awaits_person(const struct cs_world *w, int database);
 /* The resource of its disk, unless the instance certainly ends with that; CS_NONE. */
 int cs_database_own_disk(const struct cs_design *design, int database);
+
+/* The resource of the disk, if the failover cluster instance doesn't depend on it; CS_NONE. */
+int cs_loose_disk(const struct cs_design *design, int disk);
 enum cs_content cs_database_content(const struct cs_world *w, int database);
 /* It can no longer be read. */
 void cs_database_damage(struct cs_world *w, int database);

@@ -54,7 +54,7 @@ void cs_set_sql(struct cs_world *w)
     }
 }
 
-/* Whether an action fills the disk. Only then does it matter that a log is there: all else that
+/* Whether an action fills the disk. If the instance depends on the disk of a log, all else that
  * befalls the disk reaches the databases through their instance. */
 static bool is_filled(const struct cs_scenario *scenario, int disk)
 {
@@ -87,7 +87,9 @@ void cs_link_sql(struct cs_world *w)
         } else if (computer != CS_NONE) {
             cs_link(w, names->database[d], "lies-on", names->computer[computer]);
         }
-        if (is_filled(w->scenario, database->log_disk)) {
+        if (cs_loose_disk(w->design, database->log_disk) != CS_NONE) {
+            cs_link(w, names->database[d], "lies-on", names->disk[database->log_disk]);
+        } else if (is_filled(w->scenario, database->log_disk)) {
             cs_link(w, names->database[d], "logs-on", names->disk[database->log_disk]);
         }
         if (database->backup.computer != CS_NONE) {

@@ -957,8 +957,10 @@ void cs_components_reset(struct cs_world *w, uint64_t seed, uint32_t replication
     }
     for (int i = 0; i < w->n_copies; i++) {
         struct cs_copy_run *run = &w->copy_runs[i];
+        const bool is_unlicensed = xprotect->lacks_standbys &&
+                                   w->copies[i].type == CS_C_FAILOVER_RECORDING_SERVER;
         *run = (struct cs_copy_run){
-            .state = is_installed(w, i) ? CS_COPY_RUNNING : CS_COPY_ABSENT,
+            .state = is_installed(w, i) && !is_unlicensed ? CS_COPY_RUNNING : CS_COPY_ABSENT,
             .has_needs = true,
             .partner = CS_NONE,
             .manager = cs_endpoint_of(&component_of(w, i)->manager),

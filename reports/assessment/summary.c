@@ -27,11 +27,20 @@ static const char *name_of(const struct cs_document *words, const struct cs_subj
     return subject->name;
 }
 
-/* To the second, if a downtime that misses it is rounded up to the same figure. */
-static const char *say_allowed(const struct cs_document *words, const struct cs_subject_row *row)
+/* The share of an availability's allowance that the recommended design uses. */
+static double tightness_of(const struct cs_assessment *assessment,
+                           const struct cs_judged_limit *limit)
 {
-    const enum cs_period_kind period = row->limit->rule.period;
-    const double allowed = (double)row->limit->allowed / cs_periods_a_year(period);
+    return assessment->after.combination->limit_verdicts[limit - assessment->target_limits]
+               .judged_us /
+           (double)limit->allowed;
+}
+
+const char *cs_say_allowed(const struct cs_document *words, const struct cs_subject_row *row,
+                           const struct cs_judged_limit *limit)
+{
+    const enum cs_period_kind period = limit->rule.period;
+    const double allowed = (double)limit->allowed / cs_periods_a_year(period);
     for (int side = 0; period == CS_LONG_RUN && side < CS_BOTH; side++) {
         const double downtime = row->services[side]->downtime_us.value;
         if (downtime > allowed && cs_rough(downtime) > allowed &&
@@ -60,9 +69,11 @@ static struct cs_subject_row subject_row(const struct cs_assessment_summary *sum
     }
     for (size_t g = 0; g < assessment->n_target_limits; g++) {
         const struct cs_judged_limit *target_limit = &assessment->target_limits[g];
-        if (target_limit->subject == place && target_limit->kind == CS_LIMIT_AVAILABILITY) {
+        if (target_limit->subject == place && target_limit->kind == CS_LIMIT_AVAILABILITY &&
+            (row.limit == nullptr ||
+             tightness_of(assessment, target_limit) > tightness_of(assessment, row.limit))) {
             row.limit = target_limit;
-            row.allowed = say_allowed(words, &row);
+            row.allowed = cs_say_allowed(words, &row, target_limit);
         }
     }
     row.name = name_of(words, subject, &row);
@@ -80,12 +91,8 @@ static void select_subjects(struct cs_assessment_summary *summary)
     for (size_t s = 0; s < assessment->n_subjects; s++) {
         summary->subjects[s] = subject_row(summary, s);
         const struct cs_judged_limit *limit = summary->subjects[s].limit;
-        double us = limit == nullptr ? 0
-                                     : assessment->after.combination
-                                           ->limit_verdicts[limit - assessment->target_limits]
-                                           .judged_us;
-        if (limit != nullptr && us / (double)limit->allowed > most) {
-            most = us / (double)limit->allowed;
+        if (limit != nullptr && tightness_of(assessment, limit) > most) {
+            most = tightness_of(assessment, limit);
             summary->focus = s;
         }
     }

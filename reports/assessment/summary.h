@@ -13,11 +13,16 @@
 /* A service, or the same service of several servers. */
 struct cs_subject_row {
     const char *name, *in_text;          /* "Recording (each of 24 servers)", "Recording" */
-    const struct cs_judged_limit *limit; /* its availability; NULL: it has no such target */
+    const struct cs_judged_limit *limit; /* its tightest availability; NULL: it has none */
     const char *allowed;                 /* by that, "53 min"; else "" */
     const struct cs_campaign_service *services[CS_BOTH];
     struct cs_cause_rows causes[CS_BOTH];
 };
+
+/* The downtime that one of the subject's availabilities allows in its period. It is given to the
+ * second if a downtime that misses it is rounded up to the same figure. */
+const char *cs_say_allowed(const struct cs_document *words, const struct cs_subject_row *row,
+                           const struct cs_judged_limit *limit);
 
 /* The verdict on a limit for outages after one type of failure. */
 struct cs_type_row {

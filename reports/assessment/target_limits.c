@@ -124,17 +124,16 @@ static struct cs_limit_row row_of(const struct cs_assessment_summary *summary, s
     const struct cs_judged_limit *limit = &summary->assessment->target_limits[place];
     const struct cs_subject_row *subject = &summary->subjects[limit->subject];
     bool is_yearly = limit->kind == CS_LIMIT_AVAILABILITY;
-    struct cs_limit_row row = {.target_limit = limit,
-                               .name = subject->name,
-                               .in_text = subject->in_text,
-                               .target = is_yearly ? CS_SAID(words,
-                                                             limit->rule.period == CS_LONG_RUN
-                                                                 ? CS_T_ASSESS_ALLOWS
-                                                                 : CS_T_FRONT_ALLOWS,
-                                                             {"share", limit->text},
-
-                                                             {"span", subject->allowed})
-                                                   : cs_say_target_limit(words, limit)};
+    struct cs_limit_row row = {
+        .target_limit = limit,
+        .name = subject->name,
+        .in_text = subject->in_text,
+        .target = is_yearly ? CS_SAID(words,
+                                      limit->rule.period == CS_LONG_RUN ? CS_T_ASSESS_ALLOWS
+                                                                        : CS_T_FRONT_ALLOWS,
+                                      {"share", limit->text},
+                                      {"span", cs_say_allowed(words, subject, limit)})
+                            : cs_say_target_limit(words, limit)};
     for (int side = 0; side < CS_BOTH; side++) {
         const struct cs_limit_verdict *verdict =
             &summary->designs[side]->combination->limit_verdicts[place];

@@ -24,6 +24,14 @@ const char *cs_target_case_name(struct cs_arena *arena, const struct cs_subject 
                        : limit->unstored != nullptr
                            ? cs_arena_printf(arena, "lost %s", limit->unstored)
                            : "data loss";
+    if (limit->is_further) {
+        what = limit->kind == CS_LIMIT_AVAILABILITY
+                   ? cs_arena_printf(arena, "%s per %s", what, cs_period_name(limit->rule.period))
+               : limit->loss_after == 0
+                   ? cs_arena_printf(arena, "%s after other failures", what)
+                   : cs_arena_printf(arena, "%s after a %s", what,
+                                     cs_failure_types_title(arena, limit->loss_after));
+    }
     return cs_arena_printf(
         arena, "%s (%s)", cs_subject_is_whole(subject) ? subject->short_name : subject->name, what);
 }
@@ -95,7 +103,7 @@ static const char *replay_of(struct cs_arena *arena, const struct cs_judged_targ
                              const struct cs_failure_verdict *it)
 {
     return it->failure != nullptr && it->outage != nullptr
-               ? cs_weak_replay_in(arena, target->file, it->failure, it->outage)
+               ? cs_weak_replay_in(arena, target->file, target->options, it->failure, it->outage)
                : target->replay;
 }
 

@@ -15,7 +15,8 @@ const char *cs_target_case_title(struct cs_arena *arena, const struct cs_subject
                                  const struct cs_judged_limit *limit);
 
 struct cs_judged_target {
-    const char *file; /* of the design */
+    const char *file;    /* of the design */
+    const char *options; /* that `run` needs for it, each after a blank */
     const struct cs_subject *subject;
     const struct cs_judged_limit *target_limit;
     const struct cs_limit_verdict *limit_verdict; /* with its table */

@@ -294,6 +294,28 @@ static void put_limits(struct cs_text *out, const struct cs_campaign_service *co
     cs_text_puts(out, "]");
 }
 
+/* The limits for the availability beside the one that decides, if there are any. */
+static void put_further_uptimes(struct cs_text *out, const struct cs_campaign_service *service)
+{
+    const struct cs_campaign_target *target = &service->target;
+    bool has_any = false;
+    for (enum cs_period_kind period = 0; period < CS_PERIODS; period++) {
+        const struct cs_uptime *it = &target->uptimes[period];
+        if (it->ppm == 0 || period == target->rule.period) {
+            continue;
+        }
+        if (!has_any) {
+            cs_json_begin(out, "also", "[");
+        }
+        has_any = true;
+        cs_json_begin(out, nullptr, "{");
+        number(out, "availability", (double)it->ppm / 1e6);
+        cs_periods_json(out, it->rule, &target->periods_of[period].missed);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, has_any ? "]" : "");
+}
+
 /* The members of a target. `judged` has the service that decides, by kind of target. */
 static void put_target(struct cs_text *out, const struct cs_campaign_service *const *judged)
 {
@@ -306,6 +328,7 @@ static void put_target(struct cs_text *out, const struct cs_campaign_service *co
         number(out, "chance", target->chance);
         number(out, "moreYears", target->years > 0 ? target->years : NAN);
         cs_periods_json(out, target->rule, &target->periods.missed);
+        put_further_uptimes(out, judged[CS_CAMPAIGN_AVAILABILITY]);
     }
     if (target->longest_us > 0) {
         cs_json_integer(out, "longestOutage_us", target->longest_us);

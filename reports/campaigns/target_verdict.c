@@ -6,6 +6,7 @@
 #include "language/english/common.h"
 #include "language/english/front.h"
 #include "reports/campaigns/periods.h"
+#include "reports/campaigns/summary/parts.h"
 
 enum cs_ink cs_availability_ink(enum cs_campaign_standing limit_verdict)
 {
@@ -37,13 +38,17 @@ const char *cs_say_demand(const struct cs_document *document,
                          : CS_SAID(document, CS_T_SIZE_TARGET_LIMIT_AFTER, {"span", span},
                                    {"failure", cs_failure_type_title(cs_type_of_kind(kind))})});
     }
-    const char *loss = cs_say_span(arena, (double)target->data_us);
-    return CS_SAID(
-        document, CS_T_SIZE_TARGET_LOSS,
-        {"span", target->loss_after == 0
-                     ? loss
-                     : CS_SAID(document, CS_T_SIZE_TARGET_LIMIT_AFTER, {"span", loss},
-                               {"failure", cs_failure_types_title(arena, target->loss_after)})});
+    const char *all = nullptr;
+    for (int i = 0; i < target->losses.count; i++) {
+        const struct cs_loss_limit *it = &target->losses.list[i];
+        const char *loss = cs_say_span(arena, (double)it->most);
+        all = cs_join(document, all, ", and ",
+                      it->after == 0
+                          ? loss
+                          : CS_SAID(document, CS_T_SIZE_TARGET_LIMIT_AFTER, {"span", loss},
+                                    {"failure", cs_failure_types_title(arena, it->after)}));
+    }
+    return CS_SAID(document, CS_T_SIZE_TARGET_LOSS, {"span", all});
 }
 
 uint64_t cs_times_exceeded(const struct cs_campaign_service *service,

@@ -5,7 +5,14 @@
 
 const char *cs_say_target(struct cs_arena *arena, const struct cs_campaign_target *target)
 {
-    return cs_say_availability(arena, target->availability, target->rule);
+    const char *text = cs_say_availability(arena, target->availability, target->rule);
+    for (const struct cs_uptime *it = target->uptimes; it < target->uptimes + CS_PERIODS; it++) {
+        if (it->ppm > 0 && it->rule.period != target->rule.period) {
+            text = cs_arena_printf(arena, "%s, and %s", text,
+                                   cs_say_availability(arena, (double)it->ppm / 1e6, it->rule));
+        }
+    }
+    return text;
 }
 
 void cs_tell_targets(struct cs_document *document, const struct cs_campaign_result *const *results,

@@ -34,6 +34,9 @@ static void put_design(struct cs_text *out, const struct cs_import_summary *summ
     cs_json_text(out, "collected", design->collected);
     cs_json_text(out, "file", summary->report->design_file);
     cs_json_text(out, "text", summary->design);
+    const struct cs_import_readiness *readiness = &summary->report->readiness;
+    cs_json_flag(out, "canFailOver", readiness->is_known && readiness->role == nullptr);
+    cs_json_text(out, "readiness", summary->readiness);
     cs_log_json_texts(out, "facts", design->facts, design->n_facts);
     cs_json_flag(out, "hasXProtect", design->has_xprotect);
     cs_json_begin(out, "notes", "[");

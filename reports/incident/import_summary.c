@@ -13,6 +13,27 @@
 #include "sim/base/caseless.h"
 #include "sim/base/map.h"
 
+static const char *say_readiness(const struct cs_import_summary *summary)
+{
+    const struct cs_imported_design *design = summary->report->design;
+    const struct cs_import_readiness *it = &summary->report->readiness;
+    const bool is_in_doubt = design->n_notes > 0 && design->notes->type <= CS_IMPORT_FAILED_STEP;
+    const bool has_state = it->state != nullptr;
+    enum cs_fixed_text text = has_state ? CS_T_IMPORT_READY_DESPITE : CS_T_IMPORT_READY;
+    if (it->role == nullptr && is_in_doubt) {
+        text = has_state ? CS_T_IMPORT_READY_UNLESS_DESPITE : CS_T_IMPORT_READY_UNLESS;
+    } else if (it->role != nullptr && it->node == nullptr) {
+        text = has_state ? CS_T_IMPORT_DOWN_BECAUSE : CS_T_IMPORT_DOWN;
+    } else if (it->role != nullptr && it->is_certain) {
+        text = has_state ? CS_T_IMPORT_UNREADY_BECAUSE : CS_T_IMPORT_UNREADY;
+    } else if (it->role != nullptr) {
+        text = has_state ? CS_T_IMPORT_UNSURE_BECAUSE : CS_T_IMPORT_UNSURE;
+    }
+    return it->is_known ? CS_LOG_SAY(&summary->words, text, {"role", it->role}, {"node", it->node},
+                                     {"state", it->state})
+                        : nullptr;
+}
+
 static void add_design(struct cs_import_summary *summary)
 {
     const struct cs_imported_design *design = summary->report->design;
@@ -22,6 +43,7 @@ static void add_design(struct cs_import_summary *summary)
     }
     summary->design = CS_LOG_SAY(&summary->words, CS_T_IMPORT_DESIGN, {"cluster", design->cluster},
                                  {"facts", cs_text_keep(summary->words.arena, &facts)});
+    summary->readiness = say_readiness(summary);
 }
 
 /* ---- Durations ---- */

@@ -30,6 +30,7 @@ struct cs_import_summary {
     const struct cs_import_report *report;
     struct cs_log_file total;          /* of the logs */
     const char *design;                /* its sentence; NULL: there is none */
+    const char *readiness;             /* whether the cluster can fail over now; NULL: unknown */
     const char *copy;                  /* sentences about the design's copy; NULL: there is none */
     struct cs_duration_row *durations; /* of too many, the longest */
     size_t n_durations;

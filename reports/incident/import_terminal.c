@@ -123,6 +123,9 @@ static void add_design(const struct screen *screen)
     const struct cs_log_words *words = screen->words;
     const char *more = nullptr;
     cs_doc_text(screen->document, CS_INK_BOLD, screen->summary->design);
+    cs_incident_add_text(screen->document,
+                         report->readiness.role == nullptr ? CS_INK_PLAIN : CS_INK_BAD,
+                         screen->summary->readiness);
     if (report->design->collected != nullptr) {
         more = CS_LOG_SAY(words, CS_T_IMPORT_COLLECTED, {"time", report->design->collected});
     }

@@ -46,11 +46,20 @@ struct cs_measured_copy {
     size_t n_nodes;
 };
 
+/* Whether the exported cluster can fail over. */
+struct cs_import_readiness {
+    bool is_known;
+    const char *role, *node; /* as in study/readiness.h */
+    bool is_certain;
+    const char *state; /* "NODE1 is down"; NULL: all is in service */
+};
+
 struct cs_import_report {
     const struct cs_log_evidence *evidence;
     struct cs_incident_list incidents;
     struct cs_measured_durations durations;
     const struct cs_imported_design *design; /* NULL: none */
+    struct cs_import_readiness readiness;    /* of that design */
     const char *no_design; /* why a configuration gave none, in sentences; NULL: it didn't fail */
     const struct cs_measured_copy *copy; /* instead of a design; NULL: none */
     const char *design_file;             /* that has the one or the other; NULL: none */

@@ -69,6 +69,7 @@ static const enum cs_fixed_text records[CS_MESSAGE_TYPES][VARIANTS] = {
     SAYS(SQL_ERROR, CS_T_LOGGED_SQL_ERROR),
     SAYS(REPLICA_ROLE, CS_T_LOGGED_REPLICA_ROLE, CS_T_LOGGED_REPLICA_ROLE_TO),
     SAYS(HOST_STATE, CS_T_LOGGED_HOST_STOPPING),
+    SAYS(HOST_REQUEST, CS_T_LOGGED_HOST_SHUT_BY, CS_T_LOGGED_HOST_ASKED),
     SAYS(HOST_LOST, CS_T_LOGGED_HOST_LOST),
     SAYS(HOST_RESTARTED, CS_T_LOGGED_HOST_RESTARTED),
     SAYS(APPLICATION_STATE, CS_T_LOGGED_APPLICATION_STOPPED),
@@ -175,6 +176,9 @@ static enum cs_fixed_text special_text(const struct cs_message *message)
                : cs_same_text(message->to, "Off")   ? CS_T_LOGGED_HOST_OFF
                                                     : 0;
     }
+    if (message->type == CS_MESSAGE_HOST_REQUEST) {
+        return message->to != nullptr ? CS_T_LOGGED_HOST_RESTARTED_BY : 0;
+    }
     if (cs_is_of_windows(message)) {
         return cs_same_text(message->to, "running")     ? CS_T_LOGGED_APPLICATION_RUNNING
                : cs_same_text(message->detail, "error") ? CS_T_LOGGED_APPLICATION_ERROR
@@ -245,6 +249,7 @@ const char *cs_log_cause(const struct cs_log_words *words, const struct cs_log_l
     bool is_all_said = type == CS_MESSAGE_HEARTBEATS_MISSED || type == CS_MESSAGE_ROUTE_DOWN ||
                        type == CS_MESSAGE_NODE_REMOVED || type == CS_MESSAGE_MOVE_REQUESTED ||
                        type == CS_MESSAGE_ROLE_MOVED || type == CS_MESSAGE_HOST_RESTARTED ||
+                       (type == CS_MESSAGE_HOST_REQUEST && line->message->detail != nullptr) ||
                        line->message->text[0] == '\0' ||
                        (type == CS_MESSAGE_SQL_STOPPING && line->message->detail != nullptr &&
                         special_text(line->message) != CS_T_LOGGED_SQL_CRASH);
@@ -385,6 +390,11 @@ static const char *service_title(const struct cs_log_words *words,
     if (crashes > 1) {
         return CS_LOG_SAY(words, CS_T_INCIDENT_CRASHES, {"subject", incident->subject},
                           {"count", cs_log_number(words, crashes)}, {"on", on_text(words, main)});
+    }
+    const struct cs_log_line *request = cs_incident_first(incident, CS_MESSAGE_HOST_REQUEST);
+    if (incident->type == CS_INCIDENT_APPLICATION_STOPPED && request != nullptr) {
+        return CS_LOG_SAY(words, CS_T_INCIDENT_BECAUSE, {"what", cs_log_sentence(words, main)},
+                          {"why", cs_log_sentence(words, request)});
     }
     return incident->type == CS_INCIDENT_APPLICATION_STOPPED &&
                    cs_incident_first(incident, CS_MESSAGE_HOST_STATE) != nullptr

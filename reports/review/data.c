@@ -113,6 +113,7 @@ void cs_review_json(struct cs_text *out, const struct cs_design_review *review)
 {
     cs_text_puts(out, "{");
     cs_json_text(out, "file", review->file);
+    cs_json_text(out, "date", review->date);
     cs_json_count(out, "errors", review->of[CS_PRIORITY_ERROR]);
     cs_json_count(out, "warnings", review->of[CS_PRIORITY_WARNING]);
     cs_json_count(out, "advice", review->of[CS_PRIORITY_ADVICE]);

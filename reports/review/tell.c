@@ -157,6 +157,11 @@ static void add_limits(struct cs_document *document, const struct cs_review_repo
                    ? cs_doc_fixed(document, CS_T_REVIEW_LIMIT_PLAN)
                    : SAID(document, CS_T_REVIEW_LIMIT_EXPORT, {"date", review->imported}),
                CS_INK_PLAIN, 0);
+    cs_doc_add(document,
+               SAID(document,
+                    review->lacks_xprotect ? CS_T_REVIEW_LIMIT_DATE : CS_T_REVIEW_LIMIT_SUPPORT,
+                    {"date", review->date}),
+               CS_INK_PLAIN, 0);
     for (size_t i = 0; i < review->n_gaps; i++) {
         cs_doc_add(document,
                    SAID(document, CS_T_REVIEW_GAP_ASKED, {"subject", review->gaps[i].subject},

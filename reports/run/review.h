@@ -64,6 +64,7 @@ struct cs_design_review {
     struct cs_design_gap *gaps;
     size_t n_gaps;
     const char *imported; /* the date of an existing cluster's export; NULL for a plan */
+    const char *date;     /* with which expiry dates were compared: "2027-01-10" */
     bool lacks_xprotect;  /* so Milestone's guide is not cited */
     struct cs_design_value *assumed;
     size_t n_assumed;

@@ -14,23 +14,23 @@ static bool is_of(const struct cs_record *expect, enum cs_target_kind kind)
 }
 
 /* Whether the expectations are of one target: each database of a service has one for its data. */
-static bool is_same_target(const struct cs_record *a, const struct cs_record *b)
+static bool is_same_target(const struct cs_expect_verdict *a, const struct cs_expect_verdict *b)
 {
-    return a == b || (is_of(a, CS_TARGET_DATA) && is_of(b, CS_TARGET_DATA) &&
-                      strcmp(a->subject, b->subject) == 0);
+    return a == b ||
+           (is_of(a->expect, CS_TARGET_DATA) && is_of(b->expect, CS_TARGET_DATA) &&
+            strcmp(a->expect->subject, b->expect->subject) == 0 && a->loss_after == b->loss_after);
 }
 
-static const char *name_of(const struct cs_report *report, const struct cs_target *target)
+static const char *name_of(const struct cs_report *report, const struct cs_target *target,
+                           unsigned loss_after)
 {
     const struct cs_story *story = report->story;
     const char *name = cs_story_name(target->subject);
     const char *what = target->kind == CS_TARGET_DATA ? story->language->texts[CS_T_TARGET_DATA]
                                                       : cs_failure_type_title(target->after);
-    const struct cs_record *after = cs_story_set(story, target->subject, "DataLossAfter", 0);
-    if (target->kind == CS_TARGET_DATA && after != nullptr) {
-        what = cs_arena_printf(
-            story->arena, "%s after a %s", what,
-            cs_failure_types_title(story->arena, cs_failure_types_named(after->to)));
+    if (loss_after != 0) {
+        what = cs_arena_printf(story->arena, "%s after a %s", what,
+                               cs_failure_types_title(story->arena, loss_after));
     }
     return what == nullptr ? name : cs_arena_printf(story->arena, "%s, %s", name, what);
 }
@@ -59,7 +59,7 @@ static struct cs_target make(const struct cs_report *report, size_t first)
     }
     for (size_t i = first; i < judgement->expectation_count; i++) {
         const struct cs_expect_verdict *verdict = &judgement->expectations[i];
-        if (is_same_target(expect, verdict->expect)) {
+        if (is_same_target(&judgement->expectations[first], verdict)) {
             target.longest = verdict->measured > target.longest ? verdict->measured
                                                                 : target.longest;
             target.verdict = worse(target.verdict,
@@ -73,7 +73,7 @@ static struct cs_target make(const struct cs_report *report, size_t first)
             is_ongoing = is_ongoing || verdict->is_ongoing;
         }
     }
-    target.name = name_of(report, &target);
+    target.name = name_of(report, &target, judgement->expectations[first].loss_after);
     const struct cs_served *served = cs_served_used(
         cs_served_find(report->outages, target.subject));
     if (target.kind == CS_TARGET_OUTAGE && served != nullptr) {
@@ -85,12 +85,12 @@ static struct cs_target make(const struct cs_report *report, size_t first)
 
 static bool is_first_of_target(const struct cs_judgement *judgement, size_t place)
 {
-    const struct cs_record *expect = judgement->expectations[place].expect;
-    if (!judgement->expectations[place].is_target) {
+    const struct cs_expect_verdict *own = &judgement->expectations[place];
+    if (!own->is_target) {
         return false;
     }
     size_t first = 0;
-    while (!is_same_target(judgement->expectations[first].expect, expect)) {
+    while (!is_same_target(&judgement->expectations[first], own)) {
         first++;
     }
     return first == place;

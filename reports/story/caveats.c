@@ -9,7 +9,7 @@
 #include "outcome/partial.h"
 #include "reports/story/replicas.h"
 
-enum { MOST_CAVEATS = 5, ROLE_CLUSTER_AND_CLIENT = 3 };
+enum { MOST_CAVEATS = 6, ROLE_CLUSTER_AND_CLIENT = 3 };
 
 /* The list must have room. `record` may be NULL. */
 static void add_caveat(const struct cs_story *story, struct cs_notices *notices,
@@ -171,6 +171,24 @@ static bool is_futile(const struct cs_story *story, cs_time at)
     return false;
 }
 
+/* The role's FailoverPeriod if it decided the wait for this retry: the limit refused a failover,
+ * although everything was repaired. NULL: it didn't. */
+static const struct cs_record *deciding_period(const struct cs_story *story,
+                                               const struct cs_record *wait)
+{
+    const char *role = cs_story_container(story, wait->subject);
+    const struct cs_record *it = wait;
+    while (it > story->begin && wait->t_us - it->t_us < CS_MINUTE &&
+           !(it->kind == CS_KIND_COUNT && cs_same_text(it->subject, role) &&
+             cs_same_text(it->to, "refused"))) {
+        it--;
+    }
+    const struct cs_records repairs = cs_records_of(story, CS_KIND_REPAIR);
+    return it->kind == CS_KIND_COUNT && repairs.count > 0 && repairs.list[repairs.count - 1] < it
+               ? cs_story_set(story, role, "FailoverPeriod", wait->t_us)
+               : nullptr;
+}
+
 static void add_retry_period(const struct cs_story *story, const struct cs_outages *outages,
                              struct cs_notices *found)
 {
@@ -186,12 +204,40 @@ static void add_retry_period(const struct cs_story *story, const struct cs_outag
                                wait->t_us, story->horizon) > 0 ||
              !(is_futile(story, story->horizon) ||
                cs_no_replica_can_serve(story, wait->subject)))) {
+            const struct cs_record *period = deciding_period(story, wait);
             add_caveat(story, found, CS_NOTICE_ASSUMED,
-                       CS_FILLED(story->arena, story->language, CS_T_CAVEAT_RETRY,
-                                 {"span", cs_span_text(story, wait->value - wait->t_us)}),
+                       CS_FILLED(story->arena, story->language,
+                                 period != nullptr ? CS_T_CAVEAT_PERIOD : CS_T_CAVEAT_RETRY,
+                                 {"span", cs_span_text(story, period != nullptr
+                                                                  ? period->value * CS_HOUR
+                                                                  : wait->value - wait->t_us)}),
                        wait);
             return;
         }
+    }
+}
+
+/* No event of the story tells of a node that is down from its beginning to its end. */
+static void add_absent_nodes(const struct cs_story *story, struct cs_notices *found)
+{
+    const struct cs_records states = cs_records_of(story, CS_KIND_STATE);
+    const char *names = nullptr;
+    for (size_t i = 0; i < states.count && states.list[i]->t_us == 0; i++) {
+        const struct cs_record *it = states.list[i];
+        bool stays_down = strncmp(it->subject, "node/", strlen("node/")) == 0 &&
+                          cs_same_text(it->from, "Unknown") && cs_same_text(it->to, "Down");
+        for (size_t later = i + 1; stays_down && later < states.count; later++) {
+            stays_down = !cs_same_text(states.list[later]->subject, it->subject);
+        }
+        if (stays_down) {
+            names = cs_arena_printf(story->arena, "%s%s%s", names == nullptr ? "" : names,
+                                    names == nullptr ? "" : ", ", cs_story_name(it->subject));
+        }
+    }
+    if (names != nullptr) {
+        add_caveat(story, found, CS_NOTICE_ASSUMED,
+                   CS_FILLED(story->arena, story->language, CS_T_CAVEAT_ABSENT, {"names", names}),
+                   nullptr);
     }
 }
 
@@ -199,6 +245,7 @@ struct cs_notices *cs_caveats_find(const struct cs_story *story, const struct cs
 {
     struct cs_notices *found = CS_NEW(story->arena, struct cs_notices);
     found->list = CS_NEW_ARRAY(story->arena, struct cs_notice, MOST_CAVEATS);
+    add_absent_nodes(story, found);
     add_camera_network(story, outages, found);
     add_camera_link(story, outages, found);
     add_retry_period(story, outages, found);

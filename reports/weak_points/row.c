@@ -334,11 +334,11 @@ static const char *replay_of(struct cs_arena *arena, const char *file, const cha
                       options_of(arena, run, faults, (struct cs_weak_rescue){0}));
 }
 
-const char *cs_weak_replay_in(struct cs_arena *arena, const char *file,
+const char *cs_weak_replay_in(struct cs_arena *arena, const char *file, const char *options,
                               const struct cs_weak_failure *failure,
                               const struct cs_weak_outage *outage)
 {
-    return replay_of(arena, file, nullptr, outage, (const char *const[]){failure->name, nullptr});
+    return replay_of(arena, file, options, outage, (const char *const[]){failure->name, nullptr});
 }
 
 const char *cs_weak_outage_replay(const struct cs_weak_summary *summary,

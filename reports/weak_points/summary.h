@@ -198,7 +198,7 @@ const char *cs_weak_say_data_at_risk(const struct cs_weak_words *words,
 const char *cs_weak_say_loss(const struct cs_weak_words *words, const struct cs_weak_loss *loss);
 
 /* The command that replays the outage in the design of this file. */
-const char *cs_weak_replay_in(struct cs_arena *arena, const char *file,
+const char *cs_weak_replay_in(struct cs_arena *arena, const char *file, const char *options,
                               const struct cs_weak_failure *failure,
                               const struct cs_weak_outage *outage);
 

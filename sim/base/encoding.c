@@ -166,6 +166,22 @@ const char *cs_encoding_problem(void)
                             "UTF-8, or name another one.";
 }
 
+bool cs_encoding_is_ambiguous(const char *bytes, size_t length)
+{
+    const struct cs_encoding *marked = nullptr;
+    if (chosen == utf8 || cs_encoding_mark(bytes, length, &marked) > 0 ||
+        cs_text_length_valid(bytes, length) < length) {
+        return false;
+    }
+    struct cs_text text = {};
+    convert(chosen, bytes, length, &text);
+    const bool differs = (text.length != length ||
+                          (length > 0 && memcmp(text.bytes, bytes, length) != 0)) &&
+                         cs_text_length_valid(text.bytes, text.length) == text.length;
+    cs_text_free(&text);
+    return differs;
+}
+
 const char *cs_saved_text(struct cs_arena *arena, const char *bytes, size_t *length)
 {
     const struct cs_encoding *encoding = chosen;

@@ -39,6 +39,10 @@ size_t cs_text_length_valid(const char *bytes, size_t length);
 /* Sentences for a file with such a byte: the cause, and what to do. */
 const char *cs_encoding_problem(void);
 
+/* Whether bytes without a mark are valid both as UTF-8 and in the encoding that the user has named,
+ * and mean different texts. */
+bool cs_encoding_is_ambiguous(const char *bytes, size_t length);
+
 /* The text of a whole file, without its mark. It may not be valid: see cs_text_length_valid.
  * Changes `length`; a copy is in the arena. */
 const char *cs_saved_text(struct cs_arena *arena, const char *bytes, size_t *length);

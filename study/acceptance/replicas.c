@@ -33,6 +33,7 @@ static int target_of(const struct cs_planner *planner, const struct cs_availabil
     for (int k = 0; k < group->n_replicas && group->replicas[group->primary].is_synchronous; k++) {
         const struct cs_replica *it = &group->replicas[k];
         if (k != group->primary && it->is_synchronous && it->suspended_for == 0 &&
+            !it->is_found_suspended &&
             !(needs_login && cs_lacks_logins(planner->design, it->node))) {
             return it->node;
         }
@@ -218,7 +219,7 @@ void cs_plan_check_replicas(const struct cs_planner *planner, struct cs_instruct
         const int primary = group->replicas[group->primary].node;
         struct cs_text nodes = {0};
         for (int k = 0; k < group->n_replicas; k++) {
-            if (group->replicas[k].suspended_for == 0) {
+            if (group->replicas[k].suspended_for == 0 && !group->replicas[k].is_found_suspended) {
                 cs_plan_list(&nodes, design->nodes[group->replicas[k].node].name);
             }
         }

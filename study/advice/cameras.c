@@ -2,6 +2,8 @@
 #include "language/english/guidance.h"
 #include "language/english/remedies.h"
 #include "language/numbers.h"
+#include "models/actions/hazards.h"
+#include "models/design/protection.h"
 #include "sim/base/amounts.h"
 #include "study/advice/finders.h"
 #include "study/advice/prices.h"
@@ -62,7 +64,7 @@ enum choice {
 static bool has_loss_limit(const struct cs_evidence *e, int recorder)
 {
     const struct cs_service_target *target = cs_recording_target(e, recorder);
-    return target != nullptr && target->data_loss > 0;
+    return target != nullptr && target->losses.count > 0;
 }
 
 /* Whether the recording server needs a standby of its own unless it gets cards. */
@@ -167,7 +169,19 @@ bool cs_propose_edge_storage(const struct cs_evidence *e, int place, struct cs_c
     return servers.count > 0;
 }
 
-/* Like cards, it shortens no outage. It is for limits on lost video that cover the storage. */
+/* Whether a limit for lost video covers a failure that destroys the server's video storage. */
+static bool limits_recordings(const struct cs_design *design, const struct cs_component *recorder,
+                              const struct cs_service_target *target)
+{
+    bool limits = cs_limits_loss_after(target, CS_AFTER_STORAGE);
+    for (int d = 0; !limits && d < design->infrastructure.n_domains; d++) {
+        limits = cs_holds_recordings(design, d, recorder) &&
+                 cs_limits_loss_after(target, cs_domain_failure_type(design, d));
+    }
+    return limits;
+}
+
+/* Like cards, it shortens no outage. */
 bool cs_propose_video_copy(const struct cs_evidence *e, int place, struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
@@ -175,8 +189,7 @@ bool cs_propose_video_copy(const struct cs_evidence *e, int place, struct cs_can
     for (int i = 0; place == 0 && e->is_search && i < design->n_components; i++) {
         const struct cs_component *it = &design->components[i];
         if (it->type == CS_C_RECORDING_SERVER && !it->recorder.has_second_copy &&
-            has_loss_limit(e, i) &&
-            cs_limits_loss_after(cs_recording_target(e, i), CS_AFTER_STORAGE)) {
+            has_loss_limit(e, i) && limits_recordings(design, it, cs_recording_target(e, i))) {
             cs_candidate_set(e->arena, c, "true", "XProtect.Components[%s].SecondCopy", it->name);
             cs_server_names_add(e, &servers, i);
         }

@@ -165,7 +165,14 @@ static bool propose(const struct cs_evidence *e, const struct kind *kind, size_t
         return kind->in_cause(e, &e->campaign_result->influences[item], candidate);
     }
     if (kind->in_design != nullptr) {
-        return kind->in_design(e, (int)item, candidate);
+        const bool is_found = kind->in_design(e, (int)item, candidate);
+        if (is_found && (kind->remedy == CS_R_STANDBY || kind->remedy == CS_R_HOT_STANDBY) &&
+            cs_propose_edition(e, 0, candidate)) {
+            candidate->includes = cs_remedies[CS_R_XP_EDITION].id;
+            candidate->buys_included = true;
+            candidate->purchases++;
+        }
+        return is_found;
     }
     const struct cs_finding *finding = e->review->sorted[item];
     return finding->check == kind->check &&

@@ -52,6 +52,7 @@ cs_design_finder cs_propose_default;
 /* operations.c */
 cs_record_finder cs_propose_start_after_repair, cs_propose_start_after_alert, cs_propose_runbook,
     cs_propose_resume, cs_propose_other_order, cs_propose_earlier_retry;
+cs_design_finder cs_propose_roles_together;
 cs_cause_finder cs_propose_faster_repair;
 
 /* Whether the trace has a repair after the record. */
@@ -155,7 +156,8 @@ cs_design_finder cs_propose_edge_storage, cs_propose_video_copy;
 cs_design_finder cs_propose_standby_size, cs_propose_bandwidth;
 
 /* xprotect.c */
-cs_design_finder cs_propose_role_name, cs_propose_certificates, cs_propose_usable_certificate;
+cs_design_finder cs_propose_role_name, cs_propose_certificates, cs_propose_usable_certificate,
+    cs_propose_edition;
 cs_record_finder cs_propose_storage_shutdown;
 cs_design_finder cs_offer_storage_shutdown;
 

@@ -95,6 +95,12 @@ bool cs_propose_start_after_repair(const struct cs_evidence *e, const struct cs_
     if (c->words.role == nullptr) {
         return false;
     }
+    if (cs_same_text(record->what, cs_verbs[CS_V_REPAIR_REPLICA_DISK].name)) {
+        /* The role waits on a node whose replica lacks data. */
+        c->title = CS_T_ADVICE_START_FAIL_BACK;
+        add_action(e, action, "1m", CS_V_SWITCH_AVAILABILITY_GROUP, c->words.role, c);
+        return true;
+    }
     const struct cs_duration start = cs_array_start_time(e->scenario->design);
     const cs_time wait = starts_array(e, record) ? cs_dist_slowest(&start.dist) : 0;
     if (wait > 0 || cs_ends_cold_start(e->story, action)) {
@@ -244,6 +250,18 @@ bool cs_propose_resume(const struct cs_evidence *e, const struct cs_record *reco
     }
     c->words.other = cs_story_name(record->object);
     add_action(e, record, "5m", CS_V_RESUME_CLUSTER_NODE, c->words.other, c);
+    return true;
+}
+
+/* It changes from which placements a failure is tried, so a single run gains nothing. */
+bool cs_propose_roles_together(const struct cs_evidence *e, int place, struct cs_candidate *c)
+{
+    const struct cs_design *design = e->scenario->design;
+    if (place > 0 || !(e->is_search || e->is_example) || design->keeps_roles_together ||
+        design->n_nodes < 2 || design->n_groups < 3) {
+        return false;
+    }
+    cs_candidate_set(e->arena, c, "true", "Cluster.KeepRolesTogether");
     return true;
 }
 

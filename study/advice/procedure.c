@@ -6,19 +6,18 @@
 #include "oracle/oracle.h"
 #include "study/advice/finders.h"
 #include "study/advice/run.h"
-#include "study/configurator.h"
+#include "study/faults/configurator.h"
+#include "study/faults/faults.h"
 #include "study/replications.h"
 
 static bool is_pause(const struct cs_action_spec *action)
 {
     return action->verb == CS_V_SUSPEND_MONITORING || action->verb == CS_V_RESUME_MONITORING ||
-           ((action->verb == CS_V_SUSPEND_CLUSTER_NODE ||
-             action->verb == CS_V_RESUME_CLUSTER_NODE) &&
-            action->flags == 0);
+           action->verb == CS_V_SUSPEND_CLUSTER_NODE || action->verb == CS_V_RESUME_CLUSTER_NODE;
 }
 
 /* The place of the scenario's one run of the Server Configurator on a node, if it does nothing else
- * but pause the monitoring or, without a drain, a node; else CS_NONE. */
+ * but pause the monitoring or a node; else CS_NONE. */
 static int configurator_of(const struct cs_scenario *scenario)
 {
     int found = CS_NONE;
@@ -37,13 +36,15 @@ static int configurator_of(const struct cs_scenario *scenario)
 static void replace_actions(const struct cs_evidence *e, struct cs_candidate *c, int configurator)
 {
     const struct cs_action_spec *action = &e->scenario->actions[configurator];
-    const struct cs_configurator_steps steps = cs_configurator_steps(
-        e->arena, e->scenario->design, action->node, action->address.text);
+    const struct cs_design *design = e->scenario->design;
+    const struct cs_operation procedure = cs_configurator_procedure(e->arena, design, action->node,
+                                                                    &action->address);
     cs_candidate_set(e->arena, c, "[]", "expect");
     cs_candidate_set(e->arena, c, "[]", "actions");
     cs_candidate_set(e->arena, c, "40m", "until");
-    for (size_t i = 0; i < steps.count; i++) {
-        cs_candidate_set(e->arena, c, steps.list[i], "actions[+]");
+    for (size_t i = 0; i < procedure.n_steps; i++) {
+        cs_candidate_set(e->arena, c, cs_sole_step_json(e->arena, design, &procedure, i),
+                         "actions[+]");
     }
 }
 
@@ -105,9 +106,8 @@ bool cs_advise_procedure(const struct cs_advised_run *run, const struct cs_evide
     struct cs_candidate candidate = cs_candidate_of(CS_R_PAUSE_FIRST);
     const struct cs_served *log_in = cs_served_find(e->outages, "client/Log in");
     int configurator = configurator_of(e->scenario);
-    int manager = cs_first_component(design, CS_C_MANAGEMENT_SERVER);
-    if (configurator == CS_NONE || manager == CS_NONE || log_in == nullptr || design->n_nodes < 2 ||
-        design->components[manager].resource == CS_NONE || cs_is_forbidden(design, candidate.id)) {
+    if (configurator == CS_NONE || cs_configured_role(design) == CS_NONE || log_in == nullptr ||
+        design->n_nodes < 2 || cs_is_forbidden(design, candidate.id)) {
         return false;
     }
     if (e->scenario->n_actions == 1 && has_worked(e->story, e->outages)) {

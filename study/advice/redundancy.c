@@ -128,10 +128,10 @@ bool cs_propose_backups(const struct cs_evidence *e, int place, struct cs_candid
     cs_time allowed = CS_NEVER;
     for (int i = 0; place == 0 && e->story == nullptr && i < design->n_targets; i++) {
         const struct cs_service_target *target = &design->targets[i];
-        if (target->n_databases > 0 && target->data_loss > 0 && target->data_loss < allowed) {
+        const cs_time least = cs_least_loss(&target->losses);
+        if (target->n_databases > 0 && least > 0 && least < allowed) {
             /* No backup is more frequent, but that comes close to a stricter target. */
-            allowed = target->data_loss < CS_MINUTE ? CS_MINUTE
-                                                    : target->data_loss / CS_MINUTE * CS_MINUTE;
+            allowed = least < CS_MINUTE ? CS_MINUTE : least / CS_MINUTE * CS_MINUTE;
         }
     }
     for (int i = 0; allowed != CS_NEVER && i < design->sql.n_databases; i++) {

@@ -147,6 +147,11 @@ static bool find_runs(const struct advisor *advisor, struct design *design, cons
     }
     *runs = (struct cs_runs){.arena = arena, .bench = &design->bench, .variant = row->variant};
     runs->variant.faults = faults;
+    const struct cs_placement *placement = row->variant.placement;
+    if (has && placement != nullptr && placement->is_split &&
+        design->bench.scenario.design->keeps_roles_together) {
+        runs->variant.placement = placement->before_split;
+    }
     return has;
 }
 

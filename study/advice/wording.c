@@ -50,10 +50,14 @@ const char *cs_remedy_title(struct cs_arena *arena, enum cs_remedy_id remedy)
 const char *cs_candidate_title(struct cs_arena *arena, const struct cs_candidate *candidate)
 {
     const char *title = cs_advice_text(arena, candidate->title, &candidate->words);
-    return candidate->words.where == nullptr
-               ? title
-               : CS_FILLED(arena, cs_advice_language(), CS_T_ADVICE_PLACED, {"title", title},
-                           {"where", candidate->words.where});
+    if (candidate->words.where != nullptr) {
+        title = CS_FILLED(arena, cs_advice_language(), CS_T_ADVICE_PLACED, {"title", title},
+                          {"where", candidate->words.where});
+    }
+    return cs_same_text(candidate->includes, cs_remedies[CS_R_XP_EDITION].id)
+               ? CS_FILLED(arena, cs_advice_language(), CS_T_ADVICE_WITH_XP_EDITION,
+                           {"title", title})
+               : title;
 }
 
 struct cs_advice cs_advice_of(struct cs_arena *arena, const struct cs_design *design,

@@ -154,3 +154,12 @@ bool cs_propose_usable_certificate(const struct cs_evidence *e, int place, struc
     list_certificates(e, c);
     return true;
 }
+
+bool cs_propose_edition(const struct cs_evidence *e, int place, struct cs_candidate *c)
+{
+    if (place > 0 || !e->scenario->design->xprotect.lacks_standbys) {
+        return false;
+    }
+    cs_candidate_set(e->arena, c, "XProtect Expert", "XProtect.Product");
+    return true;
+}

@@ -172,10 +172,7 @@ static struct cs_causes own_figures(const struct cs_campaign_result *result, con
         at++;
     }
     CS_ASSERT(at < result->n_services);
-    const struct cs_campaign_service *it = &result->services[at];
-    return (struct cs_causes){.downtime_us = it->downtime_us,
-                              .judged_us = cs_judged_downtime(it),
-                              .missed_periods = it->target.periods.missed};
+    return cs_figures_of_service(&result->services[at]);
 }
 
 /* Returns NULL if the user interrupted the simulation. */
@@ -202,7 +199,7 @@ static const struct cs_limit_verdict *judge_services(const struct cs_search *sea
                                                                             service);
             own = own->alike != nullptr ? own->alike : own;
             cs_set_likely(&judged.limit_verdicts[g], &each.list[g],
-                          cs_judged_as(own, cs_likely_downtime(own)));
+                          cs_judged_as(own, each.list[g].rule.period, cs_likely_downtime(own)));
         }
     }
     struct cs_workers workers = search->workers;
@@ -253,7 +250,7 @@ static bool meets_with(const struct cs_assessment *it, const struct cs_campaign_
                        const struct cs_judged_limit *limit, const double *downtimes_us)
 {
     return cs_judged_as(cs_campaign_most_down(result, it->subjects[limit->subject].id),
-                        downtimes_us[limit->subject]) <= (double)limit->allowed;
+                        limit->rule.period, downtimes_us[limit->subject]) <= (double)limit->allowed;
 }
 
 static struct cs_doubt_case with_rates(struct cs_arena *arena, const struct cs_assessment *it,

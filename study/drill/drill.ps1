@@ -326,7 +326,9 @@ function Show-Step($Step) {
     Write-Host "`nStep $($Step.Number) of $($Drill.Steps.Count): $($Step.Text)"
     if ($Step.Laboratory) { Write-Host "  ONLY FOR A LABORATORY. $($Step.Laboratory)" -ForegroundColor Red }
     foreach ($name in 'Check', 'Command', 'Undo', 'Hazard') {
-        if ($Step[$name]) { Write-Host "  ${name}: $($Step[$name])" }
+        $text = $Step[$name]
+        if ($TrustSqlCertificate) { $text = $text -replace 'Invoke-Sqlcmd (?=-)', 'Invoke-Sqlcmd -TrustServerCertificate ' }
+        if ($text) { Write-Host "  ${name}: $text" }
     }
 }
 

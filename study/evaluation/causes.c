@@ -44,13 +44,22 @@ static void add_cause(struct cs_arena *arena, const struct cs_hazard *hazard,
     causes->kinds[at] = sum;
 }
 
+struct cs_causes cs_figures_of_service(const struct cs_campaign_service *service)
+{
+    struct cs_causes figures = {.downtime_us = service->downtime_us};
+    for (enum cs_period_kind period = 0; period < CS_PERIODS; period++) {
+        figures.judged_us[period] = cs_judged_for(service, period);
+        figures.missed_periods[period] = service->target.periods_of[period].missed;
+    }
+    return figures;
+}
+
 struct cs_causes cs_causes_of_service(struct cs_arena *arena, const struct cs_design *design,
                                       const struct cs_campaign_result *result,
                                       const struct cs_campaign_service *service)
 {
-    struct cs_causes causes = {service->downtime_us,
-                               CS_NEW_ARRAY(arena, struct cs_cause_kind, service->n_causes + 1), 0,
-                               cs_judged_downtime(service), service->target.periods.missed};
+    struct cs_causes causes = cs_figures_of_service(service);
+    causes.kinds = CS_NEW_ARRAY(arena, struct cs_cause_kind, service->n_causes + 1);
     for (const struct cs_campaign_cause *it = service->causes;
          it < service->causes + service->n_causes; it++) {
         const struct cs_hazard *hazard = nullptr;
@@ -98,11 +107,11 @@ struct outages {
 /* The approximate mean number of target misses per period, at `factor` times the failure rates. A
  * miss is an outage longer than the allowance that the shorter outages leave. Outage lengths are
  * assumed to be exponential. */
-static double misses_per_period(const struct cs_service_target *target, const struct outages *list,
+static double misses_per_period(const struct cs_uptime *target, const struct outages *list,
                                 size_t count, double factor)
 {
     const double periods = cs_periods_a_year(target->rule.period);
-    const double allowance = (1.0 - (double)target->availability / 1e6) * (double)CS_YEAR / periods;
+    const double allowance = (1.0 - (double)target->ppm / 1e6) * (double)CS_YEAR / periods;
     double left = allowance, misses = 0.0;
     for (const struct outages *it = list; it < list + count; it++) {
         const double ratio = allowance / it->mean_us;
@@ -117,7 +126,7 @@ static double misses_per_period(const struct cs_service_target *target, const st
 
 /* A rough `equivalent_us` of struct cs_campaign_periods: the yearly allowance, divided by the
  * factor on all rates with which the target is just met. */
-static double equivalent_of(const struct cs_service_target *target, const struct outages *list,
+static double equivalent_of(const struct cs_uptime *target, const struct outages *list,
                             size_t count)
 {
     const double tolerated = -cs_log(1.0 - target->rule.tolerated_ppm / 1e6);
@@ -126,7 +135,7 @@ static double equivalent_of(const struct cs_service_target *target, const struct
         const double middle = cs_sqrt(low * high);
         *(misses_per_period(target, list, count, middle) > tolerated ? &high : &low) = middle;
     }
-    return (1.0 - (double)target->availability / 1e6) * (double)CS_YEAR / high;
+    return (1.0 - (double)target->ppm / 1e6) * (double)CS_YEAR / high;
 }
 
 /* The causes for the subject's worst service. `sums`: downtime per year, by service of the
@@ -145,8 +154,6 @@ static struct cs_causes causes_in_table(struct cs_arena *arena, const struct cs_
     struct cs_causes causes = {
         .downtime_us = {sums[worst], sums[worst], sums[worst], true},
         .kinds = CS_NEW_ARRAY(arena, struct cs_cause_kind, table->count + 1)};
-    const bool has_period = subject->target != nullptr &&
-                            subject->target->rule.period != CS_LONG_RUN;
     struct outages *outages = nullptr;
     size_t count = 0;
     for (size_t i = 0; i < table->count; i++) {
@@ -164,15 +171,19 @@ static struct cs_causes causes_in_table(struct cs_arena *arena, const struct cs_
             }
             const double often = failure->per_year * (double)cs_times_for(failure, it->service) *
                                  (it->share > 0.0 ? it->share : 1.0);
-            if (has_period && us > 0.0 && often > 0.0) {
+            if (subject->target != nullptr && us > 0.0 && often > 0.0) {
                 CS_APPEND(arena, outages, count) = (struct outages){often, us / often};
             }
         }
     }
-    const double judged = count > 0 && sums[worst] < (double)CS_YEAR
-                              ? equivalent_of(subject->target, outages, count)
-                              : sums[worst];
-    causes.judged_us = (struct cs_estimate){judged, judged, judged, true};
+    for (enum cs_period_kind period = 0; period < CS_PERIODS; period++) {
+        const bool has_period = period != CS_LONG_RUN && count > 0 &&
+                                subject->target->uptimes[period].ppm > 0;
+        const double judged = has_period && sums[worst] < (double)CS_YEAR
+                                  ? equivalent_of(&subject->target->uptimes[period], outages, count)
+                                  : sums[worst];
+        causes.judged_us[period] = (struct cs_estimate){judged, judged, judged, true};
+    }
     return causes;
 }
 

@@ -15,6 +15,9 @@ struct cs_causes cs_causes_of_service(struct cs_arena *arena, const struct cs_de
                                       const struct cs_campaign_result *result,
                                       const struct cs_campaign_service *service);
 
+/* The same without the kinds of failure. */
+struct cs_causes cs_figures_of_service(const struct cs_campaign_service *service);
+
 /* The causes by subject, from the table's failure rates and outage lengths. A subject with several
  * servers gets the causes of the server with the most downtime. */
 struct cs_weak_search;

@@ -20,7 +20,8 @@ int cs_misses_in(const struct cs_design_cases *design, size_t limit, size_t i)
     const struct cs_judged_limit *it = &design->target_limits->list[limit];
     if (it->kind == CS_LIMIT_AVAILABILITY) {
         const struct cs_campaign_service *service = design->services[it->subject];
-        return cs_judged_as(service, cs_downtime_in(service, i)) > (double)it->allowed;
+        return cs_judged_as(service, it->rule.period, cs_downtime_in(service, i)) >
+               (double)it->allowed;
     }
     /* Recording doesn't wait for the central servers, whose takeover the cases vary. */
     const bool varies = it->kind == CS_LIMIT_OUTAGE &&

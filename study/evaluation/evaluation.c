@@ -297,7 +297,8 @@ const struct cs_evaluation *cs_evaluate_fully(struct cs_arena *arena,
             const char *subject = limits->subjects[limit->subject].id;
             const struct cs_campaign_service *service = cs_campaign_most_down(cs_full_campaign(it),
                                                                               subject);
-            cs_set_likely(verdict, limit, cs_judged_as(service, cs_likely_downtime(service)));
+            cs_set_likely(verdict, limit,
+                          cs_judged_as(service, limit->rule.period, cs_likely_downtime(service)));
         }
     }
     return it;

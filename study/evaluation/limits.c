@@ -23,11 +23,15 @@ static bool is_about(const struct cs_campaign_result *result, const struct cs_su
     return is;
 }
 
-static bool is_worse(const struct cs_limit_verdict *one, const struct cs_limit_verdict *other)
+static bool is_worse(const struct cs_judged_limits *limits, const struct cs_limit_verdict *verdicts,
+                     size_t one, size_t other)
 {
-    return one->result != other->result ? cs_worse_result(one->result, other->result) == one->result
-                                        : one->all.misses + one->all.common.per_year >
-                                              other->all.misses + other->all.common.per_year;
+    const struct cs_limit_verdict *a = &verdicts[one], *b = &verdicts[other];
+    const int graver = cs_result_gravity(a->result, limits->list[one].accepted) -
+                       cs_result_gravity(b->result, limits->list[other].accepted);
+    return graver != 0
+               ? graver > 0
+               : a->all.misses + a->all.common.per_year > b->all.misses + b->all.common.per_year;
 }
 
 void cs_limits_enter(struct cs_arena *arena, const struct cs_judged_limits *limits,
@@ -42,7 +46,8 @@ void cs_limits_enter(struct cs_arena *arena, const struct cs_judged_limits *limi
                                  ? CS_CAMPAIGN_DATA_LOSS
                                  : CS_CAMPAIGN_OUTAGES + (int)limit->given;
             if (limit->kind != CS_LIMIT_AVAILABILITY &&
-                (worst[kind] == nullptr || is_worse(&verdicts[g], worst[kind])) &&
+                (worst[kind] == nullptr ||
+                 is_worse(limits, verdicts, g, (size_t)(worst[kind] - verdicts))) &&
                 is_about(result, &limits->subjects[limit->subject], service)) {
                 worst[kind] = &verdicts[g];
             }
@@ -50,6 +55,8 @@ void cs_limits_enter(struct cs_arena *arena, const struct cs_judged_limits *limi
         for (int kind = CS_CAMPAIGN_OUTAGES; kind < CS_CAMPAIGN_TARGET_KINDS; kind++) {
             const struct cs_limit_verdict *it = worst[kind];
             if (it != nullptr) {
+                service->target.accepted[kind] = cs_arena_strdup(
+                    arena, limits->list[it - verdicts].accepted);
                 cs_limit_set(result, service, (enum cs_campaign_target_kind)kind,
                              (struct cs_campaign_limit){
                                  .result = it->result,

@@ -92,8 +92,8 @@ struct cs_memo cs_memo_with_periods(struct cs_memo memo, const struct cs_judged_
 struct cs_memo cs_memo_with_limits(struct cs_memo memo, const struct cs_judged_limits *limits)
 {
     for (const struct cs_judged_limit *it = limits->list; it < limits->list + limits->count; it++) {
-        memo = cs_memo_for(memo, "limit %d %zu %d %u %" PRId64, (int)it->kind, it->subject,
-                           (int)it->given, it->types,
+        memo = cs_memo_for(memo, "limit %d %zu %d %u %u %" PRId64, (int)it->kind, it->subject,
+                           (int)it->given, it->types, it->loss_after,
                            it->kind == CS_LIMIT_AVAILABILITY ? 0 : it->allowed);
     }
     return memo;

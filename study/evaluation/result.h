@@ -23,6 +23,8 @@ struct cs_judged_limit {
     const char *unstored;       /* data not stored during an outage ("footage"), or NULL */
     enum cs_failure_type given; /* failure type the limit was given for; CS_AFTER_OTHER: all */
     unsigned types;             /* 1 << t for each type of failure whose outages it limits */
+    bool is_further;            /* an availability or loss limit after the subject's first */
+    unsigned loss_after;        /* 1 << t for each type that a limit for lost data names */
     struct cs_period_rule rule; /* period of an availability; `allowed` is still per year */
     const char *accepted;       /* why a miss is accepted and fails no command, or NULL */
 };
@@ -107,7 +109,8 @@ struct cs_causes {
     struct cs_estimate downtime_us; /* a year */
     struct cs_cause_kind *kinds;    /* the largest first */
     size_t count;
-    struct cs_estimate judged_us, missed_periods; /* as in struct cs_limit_verdict */
+    /* As in struct cs_limit_verdict, by the period of the limit. */
+    struct cs_estimate judged_us[CS_PERIODS], missed_periods[CS_PERIODS];
 };
 
 static inline size_t cs_count_likely_met(const struct cs_limit_verdict *verdicts, size_t count)

@@ -5,7 +5,7 @@
 #include "study/evaluation/failures/classes.h"
 
 constexpr int MILLION = 1000000;
-constexpr int PER_TARGET = CS_AFTER_TYPES + 4;
+constexpr int PER_TARGET = 3 * CS_AFTER_TYPES + CS_PERIODS;
 
 static void add(struct cs_judged_limits *limits, struct cs_judged_limit limit,
                 enum cs_limit_test test)
@@ -36,43 +36,61 @@ static void add_outages(struct cs_arena *arena, const struct cs_service_target *
     }
 }
 
+static void add_uptime(struct cs_arena *arena, const struct cs_uptime *uptime, bool is_further,
+                       struct cs_judged_limits *limits)
+{
+    add(limits,
+        (struct cs_judged_limit){
+            .kind = CS_LIMIT_AVAILABILITY,
+            .subject = limits->n_subjects,
+            .text = cs_say_availability(arena, (double)uptime->ppm / MILLION, uptime->rule),
+            .allowed = (MILLION - uptime->ppm) * (CS_YEAR / MILLION),
+            .is_further = is_further,
+            .rule = uptime->rule,
+            .accepted = uptime->accepted},
+        CS_TEST_YEARS);
+}
+
+static void add_loss(struct cs_arena *arena, const struct cs_service_target *target,
+                     const struct cs_loss_limit *loss, struct cs_judged_limits *limits)
+{
+    struct cs_judged_limit limit = {.kind = CS_LIMIT_DATA_LOSS,
+                                    .subject = limits->n_subjects,
+                                    .allowed = loss->most,
+                                    .is_further = loss != target->losses.list,
+                                    .loss_after = loss->after,
+                                    .accepted = loss->accepted};
+    const char *span = cs_say_span(arena, (double)limit.allowed);
+    const char *after = loss->after == 0
+                            ? ""
+                            : cs_arena_printf(arena, " after a %s",
+                                              cs_failure_types_title(arena, loss->after));
+    if (target->n_databases > 0) {
+        limit.text = cs_arena_printf(arena, "%s%s", span, after);
+        add(limits, limit, CS_TEST_BACKUPS);
+    }
+    if (target->unstored != nullptr) {
+        limit.text = cs_arena_printf(arena, "%s of %s%s", span, target->unstored, after);
+        limit.unstored = target->unstored;
+        for (enum cs_failure_type type = 0; type < CS_AFTER_MAINTENANCE; type++) {
+            limit.types |= cs_loss_limit_after(target, type) == loss ? 1U << type : 0;
+        }
+        add(limits, limit, CS_TEST_UNSTORED);
+    }
+}
+
 static void add_target(struct cs_arena *arena, const struct cs_service_target *target,
                        struct cs_judged_limits *limits)
 {
-    struct cs_judged_limit limit = {.subject = limits->n_subjects};
-    if (target->availability > 0) {
-        limit.kind = CS_LIMIT_AVAILABILITY;
-        limit.accepted = target->accepted.availability;
-        limit.allowed = (MILLION - target->availability) * (CS_YEAR / MILLION);
-        limit.text = cs_say_availability(arena, (double)target->availability / MILLION,
-                                         target->rule);
-        limit.rule = target->rule;
-        add(limits, limit, CS_TEST_YEARS);
-        limit.rule = (struct cs_period_rule){};
+    const size_t first = limits->count;
+    for (int period = 0; period < CS_PERIODS; period++) {
+        if (target->uptimes[period].ppm > 0) {
+            add_uptime(arena, &target->uptimes[period], limits->count > first, limits);
+        }
     }
-    add_outages(arena, target, limit, limits);
-    if (target->data_loss > 0) {
-        limit.kind = CS_LIMIT_DATA_LOSS;
-        limit.accepted = target->accepted.data_loss;
-        limit.allowed = target->data_loss;
-        const char *span = cs_say_span(arena, (double)limit.allowed);
-        const char *after = target->loss_after == 0
-                                ? ""
-                                : cs_arena_printf(
-                                      arena, " after a %s",
-                                      cs_failure_types_title(arena, target->loss_after));
-        if (target->n_databases > 0) {
-            limit.text = cs_arena_printf(arena, "%s%s", span, after);
-            add(limits, limit, CS_TEST_BACKUPS);
-        }
-        if (target->unstored != nullptr) {
-            limit.text = cs_arena_printf(arena, "%s of %s%s", span, target->unstored, after);
-            limit.unstored = target->unstored;
-            for (enum cs_failure_type type = 0; type < CS_AFTER_MAINTENANCE; type++) {
-                limit.types |= cs_limits_loss_after(target, type) ? 1U << type : 0;
-            }
-            add(limits, limit, CS_TEST_UNSTORED);
-        }
+    add_outages(arena, target, (struct cs_judged_limit){.subject = limits->n_subjects}, limits);
+    for (int i = 0; i < target->losses.count; i++) {
+        add_loss(arena, target, &target->losses.list[i], limits);
     }
 }
 

@@ -42,11 +42,13 @@ void cs_judge_by_years(const struct cs_judged_limits *limits, const struct cs_ca
             continue;
         }
         const struct cs_causes *it = &causes[limits->list[g].subject];
+        const enum cs_period_kind period = limits->list[g].rule.period;
         verdicts[g] = (struct cs_limit_verdict){
             .value = it->downtime_us,
-            .missed_periods = it->missed_periods,
-            .judged_us = it->judged_us.value,
-            .result = cs_result_of_downtime(it->judged_us, (double)limits->list[g].allowed)};
+            .missed_periods = it->missed_periods[period],
+            .judged_us = it->judged_us[period].value,
+            .result = cs_result_of_downtime(it->judged_us[period],
+                                            (double)limits->list[g].allowed)};
     }
 }
 
@@ -402,35 +404,65 @@ static const char *operators_lost(const struct cs_weak_search *search,
     return nullptr;
 }
 
-/* A limit for lost video also covers stored recordings: marks their loss on servers without a
- * second copy. Returns the number of marks added, 0 or 1. */
-static size_t mark_recordings(struct cs_arena *arena, const struct cs_design *design,
-                              const struct cs_subject *subject,
-                              const struct cs_judged_limit *target_limit, struct mark *mark)
+/* Counts the subject's servers whose recordings have no second copy, and names the first. With a
+ * domain, only those in it count. */
+static size_t count_only_copies(const struct cs_design *design, const struct cs_subject *subject,
+                                int domain, const char **first)
 {
-    const char *first = nullptr;
     size_t count = 0;
-    for (size_t s = 0;
-         target_limit->unstored != nullptr && (target_limit->types >> CS_AFTER_STORAGE & 1) != 0 &&
-         s < subject->n_services;
-         s++) {
+    for (size_t s = 0; s < subject->n_services; s++) {
         const struct cs_component *it = cs_recorder_of_service(design, subject->services[s]);
-        if (it != nullptr && !it->recorder.has_second_copy && count++ == 0) {
-            first = it->computer == CS_NONE ? it->name : design->computers[it->computer].name;
+        if (it == nullptr || it->recorder.has_second_copy ||
+            (domain != CS_NONE && !cs_holds_recordings(design, domain, it))) {
+            continue;
+        }
+        if (count++ == 0) {
+            *first = it->computer == CS_NONE ? it->name : design->computers[it->computer].name;
         }
     }
-    if (count > 0) {
-        *mark = (struct mark){.title = CS_FILLED(arena, cs_languages[0],
-                                                 CS_T_FINDING_VIDEO_DESTROYED, {"name", first}),
-                              .type = CS_AFTER_STORAGE,
-                              .outage = {.longest = CS_TIME_MAX,
-                                         .lasts = true,
-                                         .missed = true,
-                                         .recovery = CS_RECOVERY_NONE},
-                              .count = count,
-                              .loses_recordings = true};
+    return count;
+}
+
+static struct mark recordings_lost(const char *title, enum cs_failure_type type, size_t count)
+{
+    return (struct mark){.title = title,
+                         .type = type,
+                         .outage = {.longest = CS_TIME_MAX,
+                                    .lasts = true,
+                                    .missed = true,
+                                    .recovery = CS_RECOVERY_NONE},
+                         .count = count,
+                         .loses_recordings = true};
+}
+
+/* A limit for lost video also covers stored recordings. They are lost with their video storage, and
+ * with the rack, room or site that it is in, as a database is. Returns the new number of marks. */
+static size_t mark_recordings(struct cs_arena *arena, const struct cs_weak_search *search,
+                              const struct cs_subject *subject,
+                              const struct cs_judged_limit *target_limit, struct mark *marks,
+                              size_t count)
+{
+    const struct cs_design *design = search->scenario->design;
+    const char *first = nullptr;
+    const size_t servers = target_limit->unstored == nullptr
+                               ? 0
+                               : count_only_copies(design, subject, CS_NONE, &first);
+    if (servers > 0 && (target_limit->types >> CS_AFTER_STORAGE & 1) != 0) {
+        marks[count++] = recordings_lost(
+            CS_FILLED(arena, cs_languages[0], CS_T_FINDING_VIDEO_DESTROYED, {"name", first}),
+            CS_AFTER_STORAGE, servers);
     }
-    return count > 0;
+    for (const struct cs_weak_failure *it = search->failures;
+         servers > 0 && it < search->failures + search->count; it++) {
+        if (it->lost_domain != CS_NONE && (target_limit->types >> it->after & 1) != 0 &&
+            count_only_copies(design, subject, it->lost_domain, &first) > 0) {
+            marks[count++] = recordings_lost(
+                CS_FILLED(arena, cs_languages[0], CS_T_FINDING_PLACE_DESTROYED, {"name", first},
+                          {"place", design->infrastructure.domains[it->lost_domain].name}),
+                it->after, 1);
+        }
+    }
+    return count;
 }
 
 /* A standby whose disk fills up overwrites video, which can lose more than the gap before the
@@ -505,7 +537,7 @@ static void judge_outages(struct cs_arena *arena, const struct cs_judged_limits 
         return;
     }
     struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
-    struct mark *marks = CS_NEW_ARRAY(scratch, struct mark, search->count + 2);
+    struct mark *marks = CS_NEW_ARRAY(scratch, struct mark, 2 * search->count + 2);
     const struct cs_design *design = search->scenario->design;
     const struct cs_single_takeovers takeovers = test == CS_TEST_UNSTORED && has_disk_sizes(design)
                                                      ? cs_single_takeovers_find(arena, search)
@@ -518,8 +550,8 @@ static void judge_outages(struct cs_arena *arena, const struct cs_judged_limits 
             mark_overwritten(design, takeovers, &limits->subjects[target_limit->subject],
                              target_limit, marks, count);
             count_one_server(search, marks, count);
-            count += mark_recordings(arena, design, &limits->subjects[target_limit->subject],
-                                     target_limit, &marks[count]);
+            count = mark_recordings(arena, search, &limits->subjects[target_limit->subject],
+                                    target_limit, marks, count);
             judge(arena, limits, g, marks, count, judged);
             judged.limit_verdicts[g].operators_lost = operators_lost(
                 search, &limits->subjects[target_limit->subject], target_limit);
@@ -549,6 +581,20 @@ struct cs_failure_verdict cs_verdict_after(struct cs_arena *arena,
 
 /* ---- Backups ---- */
 
+/* A copy of the target in which its other limits for lost data only keep their types exempt. */
+static const struct cs_service_target *with_one_loss(struct cs_arena *arena,
+                                                     const struct cs_service_target *target,
+                                                     const struct cs_judged_limit *limit)
+{
+    CS_ASSERT(target != nullptr);
+    struct cs_service_target *copy = CS_COPY_ARRAY(arena, target, 1);
+    for (int i = 0; i < copy->losses.count; i++) {
+        struct cs_loss_limit *it = &copy->losses.list[i];
+        it->most = it->after == limit->loss_after ? it->most : 0;
+    }
+    return copy;
+}
+
 static void judge_backups(struct cs_arena *arena, const struct cs_judged_limits *limits,
                           const struct cs_scenario *scenario, struct cs_judged judged)
 {
@@ -559,9 +605,9 @@ static void judge_backups(struct cs_arena *arena, const struct cs_judged_limits 
         if (limits->tests[g] != CS_TEST_BACKUPS) {
             continue;
         }
-        const struct cs_service_target *target = cs_target_of(
-            design, limits->subjects[limits->list[g].subject].services[0]);
-        CS_ASSERT(target != nullptr);
+        const struct cs_service_target *target = with_one_loss(
+            arena, cs_target_of(design, limits->subjects[limits->list[g].subject].services[0]),
+            &limits->list[g]);
         const struct cs_failure_losses losses = cs_failure_losses_of(arena, catalogue, target);
         const struct cs_loss_rate rate = cs_loss_rate_of(design, target);
         for (size_t i = 0; i < losses.count; i++) {

@@ -7,6 +7,7 @@
 #include "models/actions/imitations.h"
 #include "models/sql/data_places.h"
 #include "models/sql/database.h"
+#include "study/faults/configurator.h"
 #include "study/faults/left_out.h"
 #include "study/faults/names.h"
 
@@ -317,6 +318,18 @@ static void add_remedies(const struct maker *m)
     }
 }
 
+static void add_configuration_change(const struct maker *m)
+{
+    const int role = cs_configured_role(m->design);
+    if (role != CS_NONE) {
+        const int owner = m->design->groups[role].initial_owner;
+        add(m, (struct cs_failure){.fault = cs_configurator_procedure(
+                                       m->arena, m->design, owner == CS_NONE ? 0 : owner, nullptr),
+                                   .kind = "Configuration change",
+                                   .planned = true});
+    }
+}
+
 /* ---- Rates ---- */
 
 static bool is_same_step(const struct maker *m, const struct cs_action_spec *a,
@@ -513,7 +526,7 @@ const struct cs_catalogue *cs_catalogue_of(struct cs_arena *arena, const struct 
     const struct cs_part_list *parts = catalogue->parts = cs_parts_of(arena, design);
     int n_defaults = 0;
     const struct cs_hazard *defaults = cs_default_hazards(arena, design, &n_defaults);
-    size_t most = (size_t)n_defaults + (size_t)design->n_hazards + REMEDIES +
+    size_t most = (size_t)n_defaults + (size_t)design->n_hazards + REMEDIES + 1 +
                   (size_t)design->sql.n_databases;
     for (size_t i = 0; i < parts->count; i++) {
         most += parts->parts[i].n_faults;
@@ -532,6 +545,7 @@ const struct cs_catalogue *cs_catalogue_of(struct cs_arena *arena, const struct 
     link_repairs(&m);
     cover_by_others(&m);
     add_remedies(&m);
+    add_configuration_change(&m);
     for (size_t i = 0; i < catalogue->count; i++) {
         struct cs_failure *it = &catalogue->list[i];
         it->after = type_of(arena, design, it);

@@ -45,6 +45,8 @@ struct cs_part_list *cs_parts_of(struct cs_arena *arena, const struct cs_design 
 /* Whether somebody does it on purpose: it is no failure. */
 bool cs_fault_is_planned(const struct cs_fault *fault);
 
+struct cs_operation;
+
 /* Adds an action as a JSON object with all that it names, but not its time. */
 void cs_fault_action_json(struct cs_text *out, const char *name, const struct cs_design *design,
                           const struct cs_action_spec *action);
@@ -53,7 +55,19 @@ void cs_fault_action_json(struct cs_text *out, const char *name, const struct cs
 void cs_fault_action_members(struct cs_text *out, const struct cs_design *design,
                              const struct cs_action_spec *action);
 
-/* The same for --fault: "PowerLoss Cluster1", "PullCable Cluster1 Public". It has
+/* An action from cs_injected_action with its id and time, in a list of only injected actions. The
+ * text is the arena's. */
+const char *cs_injected_json(struct cs_arena *arena, const struct cs_design *design,
+                             const struct cs_operation *operation,
+                             const struct cs_action_spec *action, size_t place);
+
+/* A step of an operation that is all that a scenario does, from CS_FIRST_FAULT on. It has the
+ * random durations of the evaluation, and must have an effect unless the operation says otherwise.
+ */
+const char *cs_sole_step_json(struct cs_arena *arena, const struct cs_design *design,
+                              const struct cs_operation *operation, size_t step);
+
+/* An action for --fault: "PowerLoss Cluster1", "PullCable Cluster1 Public". It has
  * the names of what the action is about, but no values or options. */
 const char *cs_fault_spelling(struct cs_arena *arena, const struct cs_design *design,
                               const struct cs_action_spec *action);

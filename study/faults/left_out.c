@@ -37,6 +37,8 @@ const char *const *cs_left_out_of(struct cs_arena *arena, const struct cs_design
     } all[] = {
         {design->unknown[CS_UNKNOWN_BACKUPS] && design->sql.n_databases > 0,
          "backups (unknown: results assume none)"},
+        {cs_is_degraded(design),
+         "what is out of service now (results are for the repaired cluster)"},
         {has.unplaced_backups, "loss of the backups (place not described: assumed to survive)"},
         {!has.domain_controller, "domain controller failures"},
         {!has.dns_server, "DNS server failures"},

@@ -3,6 +3,7 @@
 #include "models/sql/hosting.h"
 #include "sim/base/json_writer.h"
 #include "study/faults/faults.h"
+#include "study/variant.h"
 
 /* The name that a reference of the action has; NULL if it is absent. */
 static const char *name_in(const struct cs_design *design, const struct cs_action_spec *action,
@@ -87,6 +88,39 @@ void cs_fault_action_json(struct cs_text *out, const char *name, const struct cs
     cs_json_begin(out, name, "{");
     cs_fault_action_members(out, design, action);
     cs_text_puts(out, "}");
+}
+
+const char *cs_injected_json(struct cs_arena *arena, const struct cs_design *design,
+                             const struct cs_operation *operation,
+                             const struct cs_action_spec *action, size_t place)
+{
+    struct cs_text json = {};
+    char time[32];
+    cs_json_begin(&json, nullptr, "{");
+    cs_json_text(&json, "id", cs_injected_step_id(arena, operation, place));
+    if (action->when == CS_WHEN_FINISHED) {
+        cs_json_begin(&json, "when", "{");
+        cs_json_text(&json, "finished",
+                     cs_injected_step_id(arena, operation, (size_t)action->after));
+        cs_text_puts(&json, "}");
+    }
+    cs_json_text(&json, action->when == CS_WHEN_FINISHED ? "delay" : "at",
+                 cs_duration_text(action->delay, time, sizeof time));
+    cs_fault_action_members(&json, design, action);
+    if (action->may_have_no_effect) {
+        cs_json_flag(&json, "mayHaveNoEffect", true);
+    }
+    cs_text_puts(&json, "}");
+    return cs_text_keep(arena, &json);
+}
+
+const char *cs_sole_step_json(struct cs_arena *arena, const struct cs_design *design,
+                              const struct cs_operation *operation, size_t step)
+{
+    struct cs_action_spec action = cs_injected_action(
+        &(struct cs_injection){operation, CS_FIRST_FAULT}, step, step);
+    action.may_have_no_effect = operation->steps[step].may_have_no_effect;
+    return cs_injected_json(arena, design, operation, &action, step);
 }
 
 /* What SQL Server outside the cluster is called: as in a cluster, unless that name is taken. */

@@ -463,15 +463,10 @@ static const char *actions_json(struct cs_arena *arena, const struct cs_named_fa
     cs_text_puts(&json, "[");
     for (size_t i = 0; i < faults->count; i++) {
         for (size_t step = 0; step < faults->list[i].operation->n_steps; step++) {
-            const struct cs_action_spec action = cs_injected_action(&faults->list[i], step);
-            char time[32];
-            cs_fault_action_json(&json, nullptr, faults->catalogue->parts->design, &action);
-            json.length--; /* its last brace */
-            cs_json_text(&json, "id",
-                         cs_injected_step_id(arena, faults->list[i].operation, number++));
-            cs_json_text(&json, "at", cs_duration_text(action.delay, time, sizeof time));
-            cs_json_flag(&json, "mayHaveNoEffect", action.may_have_no_effect);
-            cs_text_puts(&json, "}");
+            const struct cs_action_spec action = cs_injected_action(&faults->list[i], step, number);
+            cs_json_begin(&json, nullptr,
+                          cs_injected_json(arena, faults->catalogue->parts->design,
+                                           faults->list[i].operation, &action, number++));
         }
     }
     cs_text_puts(&json, "]");
@@ -483,7 +478,7 @@ static cs_time last_step(const struct cs_named_faults *faults)
     cs_time last = 0;
     for (size_t i = 0; i < faults->count; i++) {
         for (size_t step = 0; step < faults->list[i].operation->n_steps; step++) {
-            cs_time at = cs_injected_action(&faults->list[i], step).delay;
+            cs_time at = cs_injected_action(&faults->list[i], step, step).delay;
             last = at > last ? at : last;
         }
     }

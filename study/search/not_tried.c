@@ -73,7 +73,7 @@ static bool keeps_target_missed(const struct cs_assessment *it, const char *fail
             const struct cs_campaign_cause *cause = &service->causes[i];
             others += strncmp(cause->name, failure, strlen(failure)) == 0 ? 0 : cause->downtime_us;
         }
-        if (cs_judged_as(service, (double)others) <= (double)limit->allowed) {
+        if (cs_judged_as(service, limit->rule.period, (double)others) <= (double)limit->allowed) {
             return true;
         }
     }

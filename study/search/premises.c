@@ -22,8 +22,7 @@ static void weigh(const struct cs_search *search, cs_upgrade_set set, struct cs_
         const struct cs_premise_case *known = *worst;
         /* Uses the target's own limit, not the stricter one that `skews` gives the search. */
         const bool is_yearly = search->criteria[v].is_downtime;
-        const double limit = space->problem.limits[v] *
-                             (is_yearly ? search->skews[search->criteria[v].subject] : 1.0);
+        const double limit = space->problem.limits[v] * (is_yearly ? search->skews[v] : 1.0);
         if (values[1][v] <= limit ||
             values[1][v] - values[0][v] <= cs_negligible_gain(space, v, values[1][v], true)) {
             continue;

@@ -23,10 +23,9 @@ static void set_limits(struct cs_search *search)
     for (size_t v = 0; v < search->problem.n_target_limits; v++) {
         const struct cs_criterion *it = &search->criteria[v];
         search->limits[v] = it->target_limit == nullptr ? -1.0
-                            : it->is_downtime
-                                ? (double)it->target_limit->allowed / search->factors[it->subject] /
-                                      search->skews[it->subject]
-                                : 0.0;
+                            : it->is_downtime           ? (double)it->target_limit->allowed /
+                                                              search->factors[v] / search->skews[v]
+                                                        : 0.0;
     }
 }
 
@@ -36,8 +35,8 @@ static void restart(struct cs_search *search)
     search->space = nullptr;
     search->screened = nullptr;
     search->end = &search->screened;
-    for (size_t s = 0; s < search->evaluator->target_limits.n_subjects; s++) {
-        search->factors[s] = search->skews[s] = 1.0;
+    for (size_t v = 0; v < search->problem.n_target_limits; v++) {
+        search->factors[v] = search->skews[v] = 1.0;
     }
     set_limits(search);
 }
@@ -62,12 +61,7 @@ struct cs_search *cs_search_new(struct cs_arena *arena, const struct cs_evaluato
 {
     struct cs_search *search = CS_NEW(arena, struct cs_search);
     *search = (struct cs_search){
-        .arena = arena,
-        .evaluator = evaluator,
-        .upgrades = upgrades,
-        .review = upgrades->review,
-        .factors = CS_NEW_ARRAY(arena, double, evaluator->target_limits.n_subjects + 1),
-        .skews = CS_NEW_ARRAY(arena, double, evaluator->target_limits.n_subjects + 1)};
+        .arena = arena, .evaluator = evaluator, .upgrades = upgrades, .review = upgrades->review};
     CS_ASSERT(search->review != nullptr && search->review->design != nullptr);
     search->design = search->review->design;
     search->workers = evaluator->plan.workers;
@@ -77,6 +71,8 @@ struct cs_search *cs_search_new(struct cs_arena *arena, const struct cs_evaluato
     upgrades->recipes->made->memo = memo_of_remedies(search->workers.memo,
                                                      &evaluator->target_limits);
     cs_screening_begin(search, left_out);
+    search->factors = CS_NEW_ARRAY(arena, double, search->problem.n_target_limits + 1);
+    search->skews = CS_NEW_ARRAY(arena, double, search->problem.n_target_limits + 1);
     restart(search);
     return search;
 }
@@ -175,16 +171,16 @@ static bool calibrate(struct cs_search *search, const struct cs_screened *screen
     bool has_moved = false;
     for (size_t v = 0; v < search->problem.n_target_limits; v++) {
         const struct cs_criterion *criterion = &search->criteria[v];
-        const struct cs_estimate *it = &confirmed->evaluation->causes[criterion->subject].judged_us;
-        const double guess = screened->values[v] * search->factors[criterion->subject];
+        const struct cs_estimate *it =
+            &confirmed->evaluation->causes[criterion->subject].judged_us[cs_period_of(criterion)];
+        const double guess = screened->values[v] * search->factors[v];
         if (criterion->target_limit == nullptr || !criterion->is_downtime || !it->known) {
             continue;
         }
         const double low = least_downtime(search, it, (double)criterion->target_limit->allowed);
         if (guess > 0.0 && it->high > 0.0 && (guess < low || guess > it->high)) {
-            search->factors[criterion->subject] *= guess < low
-                                                       ? low / guess * (1.0 + rounding)
-                                                       : it->high / guess * (1.0 - rounding);
+            search->factors[v] *= guess < low ? low / guess * (1.0 + rounding)
+                                              : it->high / guess * (1.0 - rounding);
             has_moved = true;
         }
     }
@@ -200,7 +196,7 @@ static bool demand_likelihood(struct cs_search *search, const struct cs_screened
     bool has_moved = false;
     for (size_t v = 0; v < search->problem.n_target_limits; v++) {
         const struct cs_criterion *it = &search->criteria[v];
-        const double guess = screened->values[v] * search->factors[it->subject];
+        const double guess = screened->values[v] * search->factors[v];
         if (it->target_limit == nullptr || !it->is_downtime || guess <= 0.0) {
             continue;
         }
@@ -208,7 +204,7 @@ static bool demand_likelihood(struct cs_search *search, const struct cs_screened
             &confirmed->combination
                  ->limit_verdicts[it->target_limit - search->evaluator->target_limits.list];
         if (verdict->is_unlikely && screened->values[v] <= search->limits[v]) {
-            search->skews[it->subject] = verdict->likely_us / guess;
+            search->skews[v] = verdict->likely_us / guess;
             has_moved = true;
         }
     }

@@ -38,6 +38,12 @@ struct cs_cure {
     const char *test; /* the test's title */
 };
 
+/* The period for which a criterion's downtime is judged. */
+static inline enum cs_period_kind cs_period_of(const struct cs_criterion *criterion)
+{
+    return criterion->target_limit == nullptr ? CS_LONG_RUN : criterion->target_limit->rule.period;
+}
+
 struct cs_search {
     struct cs_arena *arena;
     const struct cs_evaluator *evaluator;
@@ -50,8 +56,8 @@ struct cs_search {
     const struct cs_criterion *criteria;
     struct cs_search_problem problem; /* without targets, it minimises each subject's downtime */
     cs_upgrade_set makeshifts;        /* upgrades that join the problem if the budget is short */
-    double *factors;                  /* by subject: true downtime / screened downtime */
-    double *skews;                    /* by subject: likely downtime / true downtime, at least 1 */
+    double *factors;                  /* by criterion: true downtime / screened downtime */
+    double *skews;                    /* by criterion: likely downtime / true one, at least 1 */
     double *limits;                   /* of the problem, for screened values */
     struct cs_space *space;           /* NULL until the first choice */
     struct cs_screened *screened, **end;

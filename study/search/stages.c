@@ -13,8 +13,8 @@ enum { CAUSES_MOST = 2 }; /* the most causes that a step names */
 struct stage {
     const struct cs_screened *screened;
     bool *is_same; /* by subject: the downtime is as in the previous stage */
-    struct cs_estimate *downtimes;
-    struct cs_estimate *judged; /* see cs_judged_downtime */
+    /* By period and subject, see cs_judged_for. Those for the long run are the downtimes. */
+    struct cs_estimate *judged[CS_PERIODS];
 };
 
 static bool *compare(const struct cs_search *search, const struct cs_screened *from,
@@ -29,11 +29,6 @@ static bool *compare(const struct cs_search *search, const struct cs_screened *f
 }
 
 /* ---- Downtime ---- */
-
-static struct cs_estimate figure_of(const struct cs_causes *causes, bool is_judged)
-{
-    return is_judged ? causes->judged_us : causes->downtime_us;
-}
 
 /* The confirmed design with the most upgrades of the set, and no others. It is not the recommended
  * one, and is the original one if there is no other. */
@@ -53,18 +48,18 @@ static const struct cs_confirmed *base_of(const struct cs_ends *ends, cs_upgrade
 /* A subject's screened downtime, corrected by the confirmations of `base` and the recommended
  * design. Between those two, the correction of value and interval is interpolated. */
 static struct cs_estimate corrected(const struct cs_ends *ends, const struct cs_confirmed *base,
-                                    const struct cs_screened *screened, size_t s, bool is_judged)
+                                    const struct cs_screened *screened, size_t s,
+                                    enum cs_period_kind period)
 {
     const struct cs_search *search = ends->search;
-    const struct cs_estimate from = figure_of(&base->evaluation->causes[s], is_judged);
-    const struct cs_estimate to = figure_of(&ends->after->evaluation->causes[s], is_judged);
+    const struct cs_estimate from = base->evaluation->causes[s].judged_us[period];
+    const struct cs_estimate to = ends->after->evaluation->causes[s].judged_us[period];
     if (screened->set == base->set) {
         return from;
     }
-    const double own = figure_of(&screened->causes[s], is_judged).value;
-    const double first = figure_of(&cs_screened_of(search, base->set)->causes[s], is_judged).value;
-    const double last =
-        figure_of(&cs_screened_of(search, ends->after->set)->causes[s], is_judged).value;
+    const double own = screened->causes[s].judged_us[period].value;
+    const double first = cs_screened_of(search, base->set)->causes[s].judged_us[period].value;
+    const double last = cs_screened_of(search, ends->after->set)->causes[s].judged_us[period].value;
     const double part = first > last ? fmin(fmax((first - own) / (first - last), 0.0), 1.0) : 1.0;
     const double rest = own - first * (1.0 - part) - last * part;
     return (struct cs_estimate){fmax(rest + from.value * (1.0 - part) + to.value * part, 0.0),
@@ -73,17 +68,19 @@ static struct cs_estimate corrected(const struct cs_ends *ends, const struct cs_
                                 from.known && to.known};
 }
 
-/* The corrected downtimes by subject. */
-static struct cs_estimate *downtimes_of(const struct cs_ends *ends,
-                                        const struct cs_screened *screened, bool is_judged)
+/* The stage of a screened design, with its corrected figures. */
+static struct stage stage_of(const struct cs_ends *ends, const struct cs_screened *screened)
 {
     const struct cs_confirmed *base = base_of(ends, screened->set);
     const size_t count = ends->search->evaluator->target_limits.n_subjects;
-    struct cs_estimate *all = CS_NEW_ARRAY(ends->search->arena, struct cs_estimate, count + 1);
-    for (size_t s = 0; s < count; s++) {
-        all[s] = corrected(ends, base, screened, s, is_judged);
+    struct stage stage = {.screened = screened};
+    for (enum cs_period_kind period = 0; period < CS_PERIODS; period++) {
+        stage.judged[period] = CS_NEW_ARRAY(ends->search->arena, struct cs_estimate, count + 1);
+        for (size_t s = 0; s < count; s++) {
+            stage.judged[period][s] = corrected(ends, base, screened, s, period);
+        }
     }
-    return all;
+    return stage;
 }
 
 /* Whether the downtime of a screened design depends on which confirmation corrects it: the
@@ -93,7 +90,7 @@ static bool is_correction_in_doubt(const struct cs_ends *ends, const struct cs_s
     constexpr double TOLERANCE = 0.1; /* of the downtime; assumed */
     const struct cs_confirmed *base = base_of(ends, screened->set);
     for (size_t s = 0; s < ends->search->evaluator->target_limits.n_subjects; s++) {
-        const double by_both = corrected(ends, base, screened, s, false).value;
+        const double by_both = corrected(ends, base, screened, s, CS_LONG_RUN).value;
         const double by_last =
             screened->causes[s].downtime_us.value +
             ends->after->evaluation->causes[s].downtime_us.value -
@@ -120,19 +117,21 @@ static void keep_unchanged(const struct cs_ends *ends, struct stage *stages, siz
     size_t last = steps; /* the last step that changes the subject's downtime, if any does */
     for (size_t i = 1; i <= steps; i++) {
         /* A confirmation can show a gain that the screening missed. */
-        stages[i].is_same[subject] &= cs_screening_fits(stages[i - 1].downtimes[subject].value,
-                                                        stages[i].downtimes[subject], CS_MINUTE);
+        stages[i].is_same[subject] &= cs_screening_fits(
+            stages[i - 1].judged[CS_LONG_RUN][subject].value,
+            stages[i].judged[CS_LONG_RUN][subject], CS_MINUTE);
         last = stages[i].is_same[subject] ? last : i;
     }
-    stages[0].downtimes[subject] = ends->before->evaluation->downtimes[subject];
-    stages[0].judged[subject] = ends->before->evaluation->causes[subject].judged_us;
-    for (size_t i = 1; i <= steps; i++) {
-        if (i >= last) {
-            stages[i].downtimes[subject] = ends->after->evaluation->downtimes[subject];
-            stages[i].judged[subject] = ends->after->evaluation->causes[subject].judged_us;
-        } else if (stages[i].is_same[subject]) {
-            stages[i].downtimes[subject] = stages[i - 1].downtimes[subject];
-            stages[i].judged[subject] = stages[i - 1].judged[subject];
+    for (enum cs_period_kind period = 0; period < CS_PERIODS; period++) {
+        stages[0].judged[period][subject] =
+            ends->before->evaluation->causes[subject].judged_us[period];
+        for (size_t i = 1; i <= steps; i++) {
+            struct cs_estimate *own = &stages[i].judged[period][subject];
+            if (i >= last) {
+                *own = ends->after->evaluation->causes[subject].judged_us[period];
+            } else if (stages[i].is_same[subject]) {
+                *own = stages[i - 1].judged[period][subject];
+            }
         }
     }
 }
@@ -220,8 +219,10 @@ static void stand_in_years(const struct cs_search *search, struct stage stage,
     struct cs_causes *figures = CS_NEW_ARRAY(search->arena, struct cs_causes,
                                              limits->n_subjects + 1);
     for (size_t s = 0; s < limits->n_subjects; s++) {
-        figures[s] = (struct cs_causes){.downtime_us = stage.downtimes[s],
-                                        .judged_us = stage.judged[s]};
+        figures[s].downtime_us = stage.judged[CS_LONG_RUN][s];
+        for (enum cs_period_kind period = 0; period < CS_PERIODS; period++) {
+            figures[s].judged_us[period] = stage.judged[period][s];
+        }
     }
     cs_judge_by_years(limits, figures, verdicts);
 }
@@ -275,7 +276,7 @@ static const struct cs_combination *combination_of(const struct cs_ends *ends, s
     }
     stand_in_years(search, stage, verdicts);
     estimate_chances(ends, verdicts);
-    it->downtimes = stage.downtimes;
+    it->downtimes = stage.judged[CS_LONG_RUN];
     it->limit_verdicts = verdicts;
     it->meets_all = cs_worst_result(verdicts, limits->count) == CS_TARGET_MET;
     return it;
@@ -287,8 +288,7 @@ static const struct cs_combination *beside(const struct cs_ends *ends,
                                            const struct cs_screened *screened, bool is_printed)
 {
     const struct cs_confirmed *confirmed = cs_confirmed_of(ends->search, screened->set);
-    const struct stage stage = {screened, nullptr, downtimes_of(ends, screened, false),
-                                downtimes_of(ends, screened, true)};
+    const struct stage stage = stage_of(ends, screened);
     return confirmed != nullptr
                ? confirmed->combination
                : combination_of(ends, stage, ends->before->combination, is_printed);
@@ -334,9 +334,8 @@ bool cs_steps_add(const struct cs_ends *ends, struct cs_assessment *assessment)
         if (!confirm_if_in_doubt(ends, it)) {
             return false;
         }
-        stages[i] = (struct stage){it,
-                                   i == 0 ? nullptr : compare(search, stages[i - 1].screened, it),
-                                   downtimes_of(ends, it, false), downtimes_of(ends, it, true)};
+        stages[i] = stage_of(ends, it);
+        stages[i].is_same = i == 0 ? nullptr : compare(search, stages[i - 1].screened, it);
     }
     for (size_t s = 0; s < search->evaluator->target_limits.n_subjects; s++) {
         keep_unchanged(ends, stages, steps.count, s);

@@ -130,7 +130,8 @@ bool cs_draft_takeover(struct cs_test_draft *draft, int machine, const char *aft
     draft->promise = design->n_nodes > 1 ? CS_PROMISE_RECOVERY : CS_PROMISE_AFTER_WAIT;
     for (int g = 0; g < design->n_groups && design->n_nodes > 1; g++) {
         const struct cs_group *role = &design->groups[g];
-        if (draft->tested->owners[g] != machine || !cs_is_tested_role(role)) {
+        if (draft->tested->owners[g] != machine || !cs_is_tested_role(role) ||
+            (draft->is_spared != nullptr && draft->is_spared[g])) {
             continue;
         }
         if (!cs_must_move(draft->tested, g)) {

@@ -30,7 +30,8 @@ struct cs_test_draft {
     cs_time wait;            /* an outage's fixed wait for a repair or retry; gets no margin */
     bool is_of_recorders;    /* recording is the main service */
     bool is_without_targets; /* targets don't apply: the test shows a limit or a mistake */
-    bool takes_slowest;      /* the scenario gets the random seed with the longest outage */
+    const bool *is_spared;   /* by role: the fault doesn't reach it, so it stays; NULL: none */
+    bool takes_slowest;      /* the test judges a repetition with a long outage */
 };
 
 /* Add an action or an expectation, in the format of cs_edit_add. A "within" of "0s" is a

@@ -75,6 +75,7 @@ static bool is_same_limit(const struct cs_judged_limits *one, size_t i,
                             *theirs = &other->subjects[b->subject];
     return a->kind == b->kind && a->given == b->given && a->allowed == b->allowed &&
            cs_is_same_period_rule(a->rule, b->rule) &&
+           (a->unstored != nullptr || a->loss_after == b->loss_after) &&
            (a->types == b->types || (a->types & b->types) != 0) &&
            (cs_same_text(own->id, theirs->id) ||
             cs_is_one_of(own->services[0], theirs->services, theirs->n_services));

@@ -89,6 +89,11 @@ static void pull_cable(struct cs_test_draft *draft, int network, int machine)
     const char *outcome = "Then all services must return.";
     if (can_move && role != CS_NONE && draft->tested->owners[role] == machine &&
         has_address_on(design, role, network)) {
+        bool *is_spared = CS_NEW_ARRAY(draft->edit.arena, bool, (size_t)design->n_groups);
+        for (int g = 0; g < design->n_groups; g++) {
+            is_spared[g] = !has_address_on(design, g, network);
+        }
+        draft->is_spared = is_spared;
         outcome = cs_draft_takeover(draft, machine, "fault") ? "Another node must take over."
                                                              : outcome;
     } else if (can_move && (design->storage_networks >> network & 1) != 0) {

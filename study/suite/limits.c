@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/actions/hazards.h"
 #include "scenarios/src/reader/load.h"
 #include "scenarios/src/reader/save.h"
 #include "sim/base/json_writer.h"
@@ -10,6 +11,9 @@
 
 /* The time limit if no run recovers as the documentation promises, so that the test fails. */
 #define USUAL_LIMIT (10 * CS_MINUTE)
+
+/* A test that takes a slow run chooses it among so many of the repetitions that judge targets. */
+constexpr int CANDIDATES = 50;
 
 /* ---- What every test expects ---- */
 
@@ -81,11 +85,13 @@ static const cJSON *expect_services(struct cs_test_draft *draft)
 /* ---- The runs ---- */
 
 /* By run and by element of "expect": the longest time among its subjects; CS_NEVER: a state was not
- * reached, or an outage didn't end. */
+ * reached, or an outage didn't end. The runs of the seeds come first, and then any candidates. */
 struct times {
     cs_time *list;
     size_t expectations;
-    cs_time pending[CS_TEST_RUNS]; /* time of a pending event that leaves the run undecided */
+    size_t runs; /* of the finished batches */
+    /* The time of a pending event that leaves the run undecided. */
+    cs_time pending[CS_TEST_RUNS + CANDIDATES];
 };
 
 static void take_times(void *context, size_t run, const struct cs_trace *trace,
@@ -93,6 +99,7 @@ static void take_times(void *context, size_t run, const struct cs_trace *trace,
 {
     enum { UNDECIDED = 4 }; /* the exit status */
     struct times *times = context;
+    run += times->runs;
     for (size_t i = trace->count - 1; judgement->exit_status == UNDECIDED && i-- > 0 &&
                                       cs_same_text(trace->records[i].what, CS_NOTE_PENDING);) {
         const cs_time at = trace->records[i].value;
@@ -146,12 +153,22 @@ static const char *text_of(struct cs_test_draft *draft, const struct cs_test_fil
     } else if (is_trial || draft->is_without_targets) {
         cs_json_text(&text, "targets", "none");
     }
-    cs_edit_order(draft->edit.root, "tags changes until seed actions expect");
+    cs_edit_order(draft->edit.root, "tags changes until replication actions expect");
     for (const cJSON *member = draft->edit.root->child; member != nullptr; member = member->next) {
         cs_value_save(member, member->string, &text);
     }
     cs_text_puts(&text, "}");
     return cs_text_keep(draft->edit.arena, &text);
+}
+
+static bool has_common_cause(const struct cs_scenario *scenario)
+{
+    bool has = false;
+    for (const struct cs_action_spec *it = scenario->actions;
+         it < scenario->actions + scenario->n_actions; it++) {
+        has |= (it->flags & CS_O_ONE_COPY) == 0 && cs_takes_redundant_parts(scenario->design, it);
+    }
+    return has;
 }
 
 /* Runs the draft with the seeds 1, 2, 3 … and limits that can't be exceeded. */
@@ -169,7 +186,7 @@ static enum cs_test_end measure(struct cs_test_draft *draft, const struct cs_tes
         }
         times->expectations++;
     }
-    times->list = CS_NEW_ARRAY(arena, cs_time, CS_TEST_RUNS * times->expectations);
+    times->list = CS_NEW_ARRAY(arena, cs_time, CS_LEN(times->pending) * times->expectations);
     const char *text = text_of(draft, file, true);
     struct cs_diags diags;
     cs_diags_init(&diags, arena);
@@ -179,7 +196,8 @@ static enum cs_test_end measure(struct cs_test_draft *draft, const struct cs_tes
         cs_text_puts(why, diags.kept[0].message);
         return CS_TEST_REFUSED;
     }
-    const struct cs_repetition runs = {
+    draft->is_without_targets |= has_common_cause(scenario);
+    struct cs_repetition runs = {
         .scenario = scenario,
         .options = {.seed = 1, .is_unexplained = true, .event_limit = CS_TEST_EVENTS},
         .count = CS_TEST_RUNS,
@@ -187,7 +205,15 @@ static enum cs_test_end measure(struct cs_test_draft *draft, const struct cs_tes
         .scope = CS_JUDGE_SERVICES,
         .take = take_times,
         .context = times};
-    return cs_repeat(workers, &runs).interrupted ? CS_TEST_INTERRUPTED : CS_TEST_WRITTEN;
+    bool is_interrupted = cs_repeat(workers, &runs).interrupted;
+    times->runs = runs.count;
+    if (draft->takes_slowest && !is_interrupted) {
+        runs.count = CANDIDATES;
+        runs.varies_seed = false;
+        is_interrupted = cs_repeat(workers, &runs).interrupted;
+        times->runs += runs.count;
+    }
+    return is_interrupted ? CS_TEST_INTERRUPTED : CS_TEST_WRITTEN;
 }
 
 /* ---- The limits ---- */
@@ -212,7 +238,7 @@ static cs_time limit_of(const struct cs_test_draft *draft, const struct times *t
     const bool may_wait = draft->promise == CS_PROMISE_AFTER_WAIT;
     cs_time longest = -1;
     bool is_broken = false;
-    for (size_t run = 0; run < CS_TEST_RUNS; run++) {
+    for (size_t run = 0; run < times->runs; run++) {
         const cs_time took = times->list[run * times->expectations + place];
         const bool is_good = took < (may_wait ? CS_NEVER : draft->wait);
         longest = is_good && took > longest ? took : longest;
@@ -229,16 +255,17 @@ static cs_time limit_of(const struct cs_test_draft *draft, const struct times *t
                           : with_margin(longest, draft->wait);
 }
 
-static int slowest_seed(const struct times *times, size_t place)
+/* The replication of the slowest candidate; 0 without any. */
+static int slowest_candidate(const struct times *times, size_t place)
 {
-    size_t slowest = 0;
-    for (size_t run = 1; run < CS_TEST_RUNS; run++) {
+    size_t slowest = CS_TEST_RUNS;
+    for (size_t run = slowest + 1; run < times->runs; run++) {
         slowest = times->list[run * times->expectations + place] >
                           times->list[slowest * times->expectations + place]
                       ? run
                       : slowest;
     }
-    return (int)slowest + 1;
+    return (int)slowest - CS_TEST_RUNS;
 }
 
 static bool is_of_clients(const cJSON *expectation, bool of_all)
@@ -276,14 +303,14 @@ static void set_limits(struct cs_test_draft *draft, const struct times *times, c
     cJSON *list = cJSON_GetObjectItemCaseSensitive(edit->root, "expect"), *next = nullptr;
     const cs_time common = common_limit(draft, times);
     bool has_limit = false;
-    int seed = 1;
+    int replication = 0;
     size_t place = 0;
     for (cJSON *it = list == nullptr ? nullptr : list->child; it != nullptr; it = next, place++) {
         const char *member = nullptr;
         cJSON *holder = holder_of(it, &member);
         const cs_time limit = limit_of(draft, times, place, it == main || holder == it);
         next = it->next;
-        seed = it == main && draft->takes_slowest ? slowest_seed(times, place) : seed;
+        replication = it == main ? slowest_candidate(times, place) : replication;
         if ((holder != nullptr && limit == CS_NEVER) ||
             (it != main && adds_nothing(it, limit, common))) {
             cJSON_Delete(cJSON_DetachItemViaPointer(list, it));
@@ -299,11 +326,12 @@ static void set_limits(struct cs_test_draft *draft, const struct times *times, c
     }
     if (has_limit) {
         draft->description = CS_DRAFT_TEXT(
-            draft, "%s Time limits are the longest of %d simulated runs plus %d %%%s.",
-            draft->description, CS_TEST_RUNS, CS_TEST_MARGIN_PERCENT,
-            seed > 1 ? ", and the seed is that of the slowest run" : "");
+            draft, "%s Time limits are the longest of %zu simulated runs plus %d %%%s.",
+            draft->description, times->runs, CS_TEST_MARGIN_PERCENT,
+            replication > 0 ? ", and the test repeats a slow one" : "");
     }
-    cs_edit_set(edit, edit->root, "'seed':#", has_limit && seed > 1 ? seed : CS_NONE);
+    cs_edit_set(edit, edit->root, "'replication':#",
+                has_limit && replication > 0 ? replication : CS_NONE);
 }
 
 enum cs_test_end cs_test_write(const struct cs_tested *tested, const struct cs_design_test *test,
@@ -323,7 +351,7 @@ enum cs_test_end cs_test_write(const struct cs_tested *tested, const struct cs_d
                 cs_draft_time(&draft, draft.last + CS_TEST_AFTERWARDS));
     enum cs_test_end end = measure(&draft, file, workers, &times, out);
     cs_time latest = 0;
-    for (size_t run = 0; run < CS_TEST_RUNS; run++) {
+    for (size_t run = 0; run < times.runs; run++) {
         latest = times.pending[run] > latest ? times.pending[run] : latest;
     }
     if (end == CS_TEST_WRITTEN && latest > 0) {

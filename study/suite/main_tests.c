@@ -3,7 +3,8 @@
 #include "models/actions/restores.h"
 #include "models/sql/data_places.h"
 #include "models/sql/hosting.h"
-#include "study/configurator.h"
+#include "sim/base/caseless.h"
+#include "study/faults/configurator.h"
 #include "study/suite/draft.h"
 
 void cs_draft_restart(struct cs_test_draft *draft)
@@ -110,10 +111,11 @@ static void lose_array(struct cs_test_draft *draft)
     }
     draft->cites = nullptr;
     draft->promise = survives ? CS_PROMISE_RECOVERY : CS_PROMISE_AFTER_WAIT;
-    draft->description = CS_DRAFT_TEXT(
-        draft, "Array %s fails for %s, with one copy of each disk. %s", name,
-        cs_draft_span(draft, CS_TEST_REPAIR),
-        survives ? "The other array must take over." : "Then all services must return.");
+    draft->description = CS_DRAFT_TEXT(draft, "%s%s fails for %s, with one copy of each disk. %s",
+                                       cs_caseless_begins(name, "array") ? "" : "Array ", name,
+                                       cs_draft_span(draft, CS_TEST_REPAIR),
+                                       survives ? "The other array must take over."
+                                                : "Then all services must return.");
 }
 
 /* Whether the databases, or the disk of the main role, are on mirrored storage. */
@@ -201,16 +203,18 @@ void cs_draft_configurator(struct cs_test_draft *draft)
     draft->promise = CS_PROMISE_RECOVERY;
     draft->last = CS_FIRST_FAULT;
     if (computer != CS_NONE) {
-        (void)cs_draft_fault(draft, CS_V_CONFIGURE_SERVER, server);
+        /* The id gives the Configurator the random durations that it has in the evaluation. */
+        cs_edit_set(&draft->edit, cs_draft_fault(draft, CS_V_CONFIGURE_SERVER, server), "'id':$",
+                    cs_injected_id(draft->edit.arena, 0));
         draft->description = CS_DRAFT_TEXT(
             draft, "An administrator runs the Server Configurator on %s. The change must succeed.",
             name);
         return;
     }
-    const struct cs_configurator_steps steps = cs_configurator_steps(draft->edit.arena, design,
-                                                                     server, nullptr);
-    for (size_t i = 0; i < steps.count; i++) {
-        cs_draft_copy(draft, CS_DO(draft, "{}"), steps.list[i]);
+    struct cs_arena *arena = draft->edit.arena;
+    const struct cs_operation procedure = cs_configurator_procedure(arena, design, server, nullptr);
+    for (size_t i = 0; i < procedure.n_steps; i++) {
+        cs_draft_copy(draft, CS_DO(draft, "{}"), cs_sole_step_json(arena, design, &procedure, i));
     }
     CS_EXPECT(draft, "{'event':1069,'exactly':0}");
     CS_EXPECT(draft, "{'group':$,'failovers':{'exactly':0}}",

@@ -214,6 +214,16 @@ static bool takes_some_nodes(const struct cs_design *design, const struct cs_act
            inside < design->n_nodes;
 }
 
+/* Whether the fault takes the disk of the databases' logs, which no mirror protects. */
+static bool takes_logs(const struct cs_design *design, const struct cs_action_spec *fault)
+{
+    bool takes = false;
+    for (int d = 0; fault->verb == CS_V_FAIL_DISK && d < design->sql.n_databases; d++) {
+        takes |= design->sql.databases[d].log_disk == fault->disk;
+    }
+    return takes && !design->infrastructure.mirror.present;
+}
+
 static void find_survived(struct cs_arena *arena, struct cs_tested *tested,
                           const struct cs_catalogue *catalogue, struct cs_simulator *simulator)
 {
@@ -222,6 +232,9 @@ static void find_survived(struct cs_arena *arena, struct cs_tested *tested,
     tested->fatal = CS_NEW_ARRAY(arena, const struct cs_failure *, catalogue->count + 1);
     for (size_t i = 0; has_service && i < catalogue->count; i++) {
         const struct cs_failure *it = &catalogue->list[i];
+        if (it->type != nullptr && takes_logs(tested->design, it->fault.steps)) {
+            tested->fatal[tested->n_fatal++] = it;
+        }
         if (it->type == nullptr || !is_provided_for(tested, it->fault.steps)) {
             continue;
         }

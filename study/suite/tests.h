@@ -63,7 +63,8 @@ struct cs_tested {
      * recovers automatically. */
     const struct cs_failure **survived;
     int n_survived, n_places; /* length of `survived`; fault domain failures among them */
-    /* Failures of a room or site that the nodes elsewhere are meant to survive, but don't. */
+    /* Failures of a room or site that the nodes elsewhere are meant to survive, but don't, and that
+     * of the disk with the transaction logs. */
     const struct cs_failure **fatal;
     int n_fatal;
     const struct cs_failure

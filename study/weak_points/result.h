@@ -71,6 +71,8 @@ struct cs_placement {
     const char *const *changes; /* all that for --set: "Groups[App].OwnerNode=N2"; at least one */
     size_t n_changes;
     const char *condition; /* "while the roles run in Room B" */
+    bool is_split;         /* a role has failed over alone; that is too rare to have a share */
+    const struct cs_placement *before_split; /* NULL: as designed */
 };
 
 /* What a replay does to a service. */

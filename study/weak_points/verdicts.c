@@ -56,7 +56,7 @@ static struct cs_weak_loss loss_of(const struct cs_weak_search *search,
     const struct cs_subject *subject = &limits->subjects[limit->subject];
     const struct cs_failure_verdict *it = worst_gap(verdict);
     const bool is_missed = it->result == CS_TARGET_MISSED;
-    const unsigned types = subject->target->loss_after;
+    const unsigned types = limit->loss_after;
     return (struct cs_weak_loss){
         .name = subject->name,
         .failure = it->worst,

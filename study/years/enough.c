@@ -17,7 +17,7 @@ static bool limits_single_outages(const struct cs_design *design)
 {
     bool any = false;
     for (int i = 0; i < design->n_targets; i++) {
-        any = any || design->targets[i].longest_outage > 0 || design->targets[i].data_loss > 0;
+        any = any || design->targets[i].longest_outage > 0 || design->targets[i].losses.count > 0;
         for (int type = 0; type < CS_AFTER_TYPES; type++) {
             any = any || design->targets[i].after[type] > 0;
         }

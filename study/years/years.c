@@ -266,7 +266,7 @@ bool cs_pilot_is_rare(const struct cs_plan_of_years *plan, const struct cs_campa
     bool is_shared = m->targets[headline] != nullptr && plan->precision_ppm == 0;
     for (int s = 0; rare && is_shared && s < m->n_services; s++) {
         bool is_other = !cs_is_same_service_family(m->subjects[s], m->subjects[headline]);
-        if (is_other && m->targets[s] != nullptr && m->targets[s]->availability > 0) {
+        if (is_other && m->targets[s] != nullptr && cs_highest_uptime(m->targets[s]) > 0) {
             rare = is_rare(plan, campaign, tally, s, s);
         }
     }

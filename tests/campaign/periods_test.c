@@ -13,7 +13,8 @@ static const struct cs_campaign *campaign_of(struct cs_arena *arena, int years,
                                                  cs_test_years(arena, "xprotect", nullptr, 0), 1);
     struct cs_design *design = CS_COPY_ARRAY(arena, scenario->design, 1);
     const struct cs_service_target target = {
-        .subject = subject, .availability = 999000, .rule = {CS_PER_YEAR, CS_USUAL_TOLERATED_PPM}};
+        .subject = subject,
+        .uptimes[CS_PER_YEAR] = {.ppm = 999000, .rule = {CS_PER_YEAR, CS_USUAL_TOLERATED_PPM}}};
     design->targets = CS_COPY_ARRAY(arena, &target, 1);
     design->n_targets = 1;
     scenario->design = design;

@@ -119,10 +119,11 @@ Test(appendix, a_comparison_has_no_options_rules_or_second_clock)
               "resource Milestone XProtect Management Server\nservice Management Server\n");
 }
 
-Test(appendix, the_procedure_that_works_has_the_figure_of_its_own_scenario)
+Test(appendix, the_procedure_that_works_has_the_figure_of_its_generated_test)
 {
     expect_is(
-        "own=$(@ run " LIBRARY "xp-configuration-windows-way.json --report outages.csv "
+        "@ init suite t --design " CS_SOURCE_DIR "/scenarios/designs/xprotect.json >o; "
+        "own=$(@ run t/configuration-change.json --report outages.csv "
         ">o; grep '\"Log in\"' outages.csv | cut -d, -f5); for s in unpaused paused; do "
         "@ run " LIBRARY "xp-configuration-$s.json --runs 2 --json | jq -c --argjson own $own "
         "'.recommendations[0] | [.id, .simulated, (.after_us / 1e6 - $own | fabs < 0.001)]'; done",

@@ -236,7 +236,7 @@ Test(architect, a_room_with_two_routes_is_not_cut_off_by_a_single_failure)
 {
     expect_has(INIT
                "--template xprotect --rooms 2 --switches 2 --routes 2 --control-room C; " SINGLE
-               "--target 'Log in=network 5m'",
+               "--target 'Log in=network 5m' --set Cluster.KeepRolesTogether=true",
                0, "Targets met after each single failure");
 }
 

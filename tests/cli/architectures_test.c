@@ -539,7 +539,7 @@ Test(architectures, a_choice_that_leaves_recording_unprotected_says_so_in_its_re
         "@ init design d.json --template xprotect --nodes S --recording-servers 2 --target 'Log "
         "in=99.9%' --target 'Recording=server 5m' >o; " COMPARE
         "--forbid standby --forbid hot-standby --width 900",
-        0, "1 of the 2 targets (only recording falls short)");
+        0, "all targets except those for recording");
 }
 
 Test(architectures, a_virtual_machine_for_an_owned_server_costs_the_migration_too)

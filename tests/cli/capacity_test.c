@@ -157,7 +157,7 @@ Test(capacity, each_version_of_xprotect_gets_a_design_that_the_review_accepts)
         "grep -c '\"Component\": \"Log Server\"' d.json; done; "
         "for it in xprotect guide; do @ init design --template $it | jq -c "
         "'[.Cluster, .SqlServer, .XProtect | .Assumed | .WindowsServer // .Version]'; done",
-        0, "0\n1\n0\n1\n0\n0\n[\"2025\",\"2025\",\"2025 R2\"]\n[\"2019\",\"2019\",\"2022 R1\"]\n");
+        0, "0\n1\n0\n1\n0\n0\n[\"2025\",\"2022\",\"2025 R2\"]\n[\"2019\",\"2019\",\"2022 R1\"]\n");
 }
 
 Test(capacity, a_standby_that_only_another_row_names_keeps_its_sizes)

@@ -77,7 +77,7 @@ Test(data_loss, a_place_that_is_not_described_is_said_to_be_assumed)
 Test(data_loss, a_campaign_counts_what_no_backup_brings_back)
 {
     expect_has(DESIGN("", ON("S")) CAMPAIGN, 1, "once in 41 years");
-    expect_has(DESIGN("", NO_BACKUPS) CAMPAIGN, 1, "once in 29 years");
+    expect_has(DESIGN("", NO_BACKUPS) CAMPAIGN, 1, "once in 18 years");
     expect_has(DESIGN("", ".") CAMPAIGN, 0, "meets its data loss target of 1 h");
 }
 

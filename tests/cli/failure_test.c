@@ -484,14 +484,14 @@ Test(failure, a_target_is_replaced_behind_its_link_or_not_at_all)
         const char *prepare, *target, *after;
         int status;
     } rows[] = {
-        {"echo old >f && ln -s f l", "l", "test -L l && test ! -L f && head -c 7 f", 0},
+        {"echo " EARLIER " >f && ln -s f l", "l", "test -L l && test ! -L f && head -c 7 f", 0},
         {"mkdir d", "d", "ls -A d", 3},
-        {"echo old >f", "f/t", "cat f", 3},
+        {"echo " EARLIER " >f", "f/t", "cat f", 3},
         {"true", "no/t", "ls no 2>&1 | wc -l", 3},
         {"ln -s gone l", "l", "head -c 7 l", 0},
-        {"echo old >f && touch f.part0", "f", "head -c 7 f && ls f.part0", 0},
+        {"echo " EARLIER " >f && touch f.part0", "f", "head -c 7 f && ls f.part0", 0},
     };
-    static const char *const outs[] = {"{\"seq\":", "",          "old\n",
+    static const char *const outs[] = {"{\"seq\":", "",          EARLIER "\n",
                                        "1\n",       "{\"seq\":", "{\"seq\":f.part0\n"};
     for (size_t i = 0; i < CS_LEN(rows); i++) {
         char line[2048];

@@ -83,14 +83,13 @@ Test(first_reading, server_hardware_is_not_taken_for_that_of_recording_servers)
         0, "0\n1\n0\n0\n");
 }
 
-Test(first_reading, a_standby_for_an_edition_without_failover_recording_has_a_warning)
+Test(first_reading, a_standby_for_an_edition_without_failover_recording_includes_the_upgrade)
 {
     expect_has(
         INIT("--template xprotect --nodes S") "@ assess d.json --target Recording=99.99% "
                                               "--set 'XProtect.Product=XProtect Professional+' "
                                               "--years 100" WIDE,
-        1, "we do not recommend it: Add a failover recording server",
-        "need XProtect Expert or Corporate");
+        1, "REC1, and upgrade to XProtect Expert", "2 purchases");
 }
 
 Test(first_reading, the_remedy_for_a_split_brain_fits_its_cause)
@@ -165,7 +164,7 @@ Test(first_reading, weak_points_says_how_often_to_back_up)
 Test(first_reading, an_outage_that_ends_with_the_return_of_a_disk_says_so)
 {
     expect_has("@ run " CS_SOURCE_DIR "/scenarios/xprotect/xp-disk-lost.json --runs 1" WIDE, 0,
-               "We assumed that the repair takes 30 min. An operator then starts ");
+               "In this scenario, the repair takes 30 min. An operator then starts ");
 }
 
 Test(first_reading, a_comparison_says_how_often_an_uncertain_target_is_met)

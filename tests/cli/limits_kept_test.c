@@ -17,7 +17,7 @@ Test(limits_kept, every_command_refuses_a_limit_that_is_given_twice)
     static const char *const targets[] = {
         "--target 'Log in=5m, 10m'",
         "--target 'Log in=server 5m' --target 'log in=9m after a node failure'",
-        "--target 'Log in=99.99% per year' --target 'Log in=98% per month'"};
+        "--target 'Log in=99.99% per month' --target 'Log in=98% monthly'"};
     expect_status(INIT, 0);
     for (size_t c = 0; c < CS_LEN(commands); c++) {
         for (size_t t = 0; t < CS_LEN(targets); t++) {
@@ -27,15 +27,35 @@ Test(limits_kept, every_command_refuses_a_limit_that_is_given_twice)
     }
 }
 
-Test(limits_kept, a_changed_design_names_the_limit_that_it_loses)
+Test(limits_kept, a_changed_design_names_the_limit_that_it_replaces_and_keeps_the_others)
 {
     expect_status(INIT "--target 'Recording=data loss 0s after a server failure'", 0);
-    expect_has(
-        "@ init design b.json --from a.json --target 'Recording=data loss 1h' | tr -s ' \\n' ' '",
-        0, "The limit DataLoss of Recording was 0s after Node failures, and is now 1h.");
-    expect_is("jq -c .Targets b.json", 0, "{\"Recording\":{\"DataLoss\":\"1h\"}}\n");
-    expect_lacks("@ init design c.json --from a.json --target 'Recording=2m' 2>&1; cat c.json", 0,
-                 "DataLossAfter", "The limit");
+    expect_has("@ init design b.json --from a.json --target 'Recording=data loss 1h after a server "
+               "failure' | tr -s ' \\n' ' '",
+               0, "Recording", "was 0s, and is now 1h.");
+    expect_is("@ init design c.json --from a.json --target 'Recording=data loss 1h after a "
+              "network failure'",
+              0, "");
+    expect_has("@ run c.json --runs 1 --fault 'PowerLoss REC1' --width 200", 1,
+               "data loss after a server failure", "data loss after a network failure");
+}
+
+Test(limits_kept, availability_is_judged_for_each_period)
+{
+#define YEARS "@ campaign a.json --years 100 --width 200 "
+    expect_status(INIT, 0);
+    expect_status(YEARS "--target 'Log in=95% per month'", 0);
+    expect_has(YEARS "--target 'Log in=99.99% per year' --target 'Log in=95% per month'", 1,
+               "99.99 %");
+    expect_has(YEARS "--target 'Log in=95% per month' --target 'Log in=99.99% per year'", 1,
+               "99.99 %");
+    expect_status(
+        "@ init design b.json --from a.json --target 'Log in=95% monthly, 99.999% yearly'", 0);
+    expect_has("@ assess b.json --years 100 --width 200", 1, "95 %", "99.999 %");
+    expect_is("@ init design --from a.json --target 'Log in=43m per month' | jq -r '.Targets[] | "
+              ".Availability? // .'",
+              0, "99.9019% per month\n");
+#undef YEARS
 }
 
 Test(limits_kept, a_lone_availability_stays_beside_a_new_limit)

@@ -36,7 +36,7 @@ enum { LINES = SIZED(1500, 400), WORDS = 24, FILES = 256 };
             "pwd >&2"
 
 /* The files that people maintain come first. */
-enum { AUTHORED = 12 };
+enum { AUTHORED = 16 };
 static const char *const paths[] = {"all/good.json",
                                     "all/other.json",
                                     "designs/d.json",

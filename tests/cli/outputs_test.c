@@ -36,7 +36,7 @@ Test(outputs, an_invalid_command_changes_no_file)
         {"@ run all/good.json --report old.md --report link.md", "is given twice"},
     };
     for (size_t i = 0; i < CS_LEN(commands); i++) {
-        expect_unchanged("for f in old.odt old.md old.jsonl; do echo old >$f; done; echo { "
+        expect_unchanged("for f in old.odt old.md old.jsonl; do echo " EARLIER " >$f; done; echo { "
                          ">broken.json; ln -s old.md link.md; echo clustersim-part 2 >part",
                          commands[i][0], 2, commands[i][1]);
     }
@@ -53,14 +53,14 @@ Test(outputs, a_failed_command_leaves_earlier_results_and_says_so)
         "@ check nowhere --report old.md",
     };
     for (size_t i = 0; i < CS_LEN(commands); i++) {
-        expect_unchanged("echo old >old.md", commands[i], 3,
+        expect_unchanged("echo " EARLIER " >old.md", commands[i], 3,
                          "earlier results are unchanged: old.md\n");
     }
 }
 
 Test(outputs, ctrl_c_leaves_earlier_results_and_says_so)
 {
-    expect_unchanged("echo old >old.html; mkfifo pipe",
+    expect_unchanged("echo " EARLIER " >old.html; mkfifo pipe",
                      /* More than a pipe holds: when printf ends, the program reads its input. */
                      "@ run - --report old.html <pipe & run=$!; exec 3>pipe; "
                      "printf %2000000s '' >&3; kill -TERM $run; wait $run",
@@ -82,7 +82,7 @@ Test(outputs, no_result_replaces_what_people_maintain)
         {"@ check designs/d.json --report suite.json", "would overwrite a test suite"},
         {"@ campaign designs/d.json --report cover.json", "would overwrite a cover"},
         {"@ test all --tap a.story", "would overwrite a golden file"},
-        {"@ run all/good.json --cover cover.json --report logo.png", "overwrite an input file"},
+        {"@ run all/good.json --cover cover.json --report logo.png", "did not write"},
         {"@ run all/good.json --logo logo.png --report logo.png", "overwrite an input file"},
         {"@ report - -o t.jsonl <t.jsonl", "would overwrite an input file"},
         {"@ page designs/d.json", "page writes a file and reads none"},
@@ -174,14 +174,16 @@ Test(outputs, results_that_resemble_or_quote_a_log_are_replaced)
 
 Test(outputs, a_result_replaces_an_earlier_one)
 {
-    expect_has(SETTING FAILING "echo old >old; @ test all --junit old; head -c 5 old", 0, "<?xml");
-    expect_has("echo old >old; @ run all/failing.json --runs 1 --trace old; head -c 8 old", 0,
-               "{\"seq\":");
+    expect_has(SETTING FAILING "echo " EARLIER " >old; @ test all --junit old; head -c 5 old", 0,
+               "<?xml");
+    expect_has("echo " EARLIER " >old; @ run all/failing.json --runs 1 --trace old; head -c 8 old",
+               0, "{\"seq\":");
     /* Standard output is full, or its reader has seen enough: the result is complete. */
-    expect_that(
-        "echo old >old; @ run all/good.json --runs 1 --trace old >/dev/full; tail -c 200 old",
-        .status = 0, .error_status = 3, .has = {"run.end"});
-    expect_that("echo old >old.md; @ campaign designs/d.json --years 9 --report old.md >/dev/full; "
+    expect_that("echo " EARLIER
+                " >old; @ run all/good.json --runs 1 --trace old >/dev/full; tail -c 200 old",
+                .status = 0, .error_status = 3, .has = {"run.end"});
+    expect_that("echo " EARLIER
+                " >old.md; @ campaign designs/d.json --years 9 --report old.md >/dev/full; "
                 "cat old.md",
                 .status = 0, .error_status = 3, .has = {"Availability"});
     /* A campaign's JSON has a member "design", and is no scenario. */
@@ -210,5 +212,5 @@ Test(outputs, test_replaces_its_own_stale_files_when_it_cannot_run)
         expect_has(line, 0, commands[i][1]);
     }
     expect_unchanged("echo '<?xml version=\"1.0\"?><testsuites/>' >j.xml; echo 'TAP version 13' >t",
-                     "@ test nowhere --junit j.xml --tap t", 3, "are unchanged: j.xml, t\n");
+                     "@ test nowhere --junit j.xml --tap t", 2, "did not write");
 }

@@ -208,21 +208,22 @@ Test(pdf, whole_or_not_at_all)
     expect_says("mkdir o.pdf; @ report " TRACE " -o o.pdf", 3, "cannot write to o.pdf");
     expect_says("@ report " TRACE " -o no/o.pdf", 3, "cannot write to no/o.pdf");
     /* How many other writes come before that of the file depends on the libraries. */
-    expect_is("rmdir o.pdf; for n in 1 2 3 4 5 6 7 8; do echo old >o.pdf; PATH=/none "
+    expect_is("rmdir o.pdf; for n in 1 2 3 4 5 6 7 8; do echo " EARLIER " >o.pdf; PATH=/none "
               "LD_PRELOAD=" CS_INJECT_LIBRARY " CS_INJECT=write:$n:ENOSPC @ report " TRACE
               " -o o.pdf 2>e; s=$?; grep -q 'cannot write to o.pdf: no space' e && break; done; "
               "echo status $s; ls; head -c 9 o.pdf",
-              0, "status 3\ne\no.pdf\nold\n");
+              0, "status 3\ne\no.pdf\n" EARLIER "\n");
 }
 
 /* Whole, or status 3 with one sentence and the earlier file. */
 Test(pdf, whole_or_not_at_all_when_memory_is_refused)
 {
     need_memory_limits();
-    expect_has("for n in 40 60 80 100 130 160 200 240 300 2000; do echo old >o.pdf; "
+    expect_has("for n in 40 60 80 100 130 160 200 240 300 2000; do echo " EARLIER " >o.pdf; "
                "(ulimit -v ${n}000; @ report " TRACE " -o o.pdf) 2>e; s=$?; "
                "{ [ $s = 0 ] && pdfinfo o.pdf >i && [ ! -s e ] && echo whole; } || "
-               "{ [ $s = 3 ] && grep -qx old o.pdf && [ $(grep -vc ' are unchanged: ' e) = 1 ] && "
+               "{ [ $s = 3 ] && grep -qx '" EARLIER
+               "' o.pdf && [ $(grep -vc ' are unchanged: ' e) = 1 ] && "
                "echo kept; } || "
                "echo \"bad: $n, status $s, $(head -c 300 e)\"; done | sort | uniq -c | tee c",
                0, " kept\n");

@@ -130,7 +130,9 @@ Test(recording, a_limit_can_be_for_some_failures)
     expect_has(LOSES("REC1") SERVER_LIMIT, 0, "data loss after a server failure");
     expect_has(LOSES("REC1") " --target 'Recording=data loss 5s after a server failure'", 1,
                "FAILED");
-    expect_has(RUN(SCENE("edge-storage")) SET("EdgeStorage=null") SERVER_LIMIT, 0, "Not tested");
+    expect_has(RUN(SCENE("edge-storage"))
+                   SET("EdgeStorage=null") " --set Targets=null" SERVER_LIMIT,
+               0, "Not tested");
     expect_has(RUN(SCENE("edge-storage"))
                    SET("EdgeStorage=null") " --target 'Recording=data loss 60s "
                                            "after a server or network failure'",

@@ -24,9 +24,10 @@ static void expect_replaced(const char *before, const char *inject, const char *
 
 Test(replace, a_file_keeps_its_permissions)
 {
-    expect_replaced("echo old >t; chmod 600 t", "", "t", "head -c 7 t; stat -c %a t",
+    expect_replaced("echo " EARLIER " >t; chmod 600 t", "", "t", "head -c 7 t; stat -c %a t",
                     "0\n{\"seq\":600\n");
-    expect_replaced("echo old >t; chmod 664 t; umask 077", "", "t", "stat -c %a t", "0\n664\n");
+    expect_replaced("echo " EARLIER " >t; chmod 664 t; umask 077", "", "t", "stat -c %a t",
+                    "0\n664\n");
     expect_replaced("umask 027", "", "t", "stat -c %a t", "0\n640\n");
 }
 
@@ -35,17 +36,17 @@ Test(replace, a_file_is_overwritten_where_no_other_can_be_created_or_renamed)
     /* A mounted file, and a folder on a file system that is read-only. */
     static const char *const orders[] = {"rename:1:EBUSY", "open:8:EROFS"};
     for (size_t i = 0; i < CS_LEN(orders); i++) {
-        expect_replaced("echo old >t; ln t same", orders[i], "t",
+        expect_replaced("echo " EARLIER " >t; ln t same", orders[i], "t",
                         "head -c 7 same; cat told | wc -l", "0\n{\"seq\":1\n");
     }
-    expect_replaced("yes old | head -n 100000 >t; ln t same", "rename:1:EBUSY", "t",
+    expect_replaced("yes " EARLIER " | head -n 100000 >t; ln t same", "rename:1:EBUSY", "t",
                     "tail -n 1 same | grep -c run.end", "0\n1\n");
 }
 
 Test(replace, a_file_that_can_not_be_overwritten_has_its_old_content)
 {
-    expect_replaced("echo old >t; ln t same", "rename:1:EBUSY write:2:ENOSPC", "t", "cat same told",
-                    "3\nold\nrename\nwrite\n");
+    expect_replaced("echo " EARLIER " >t; ln t same", "rename:1:EBUSY write:2:ENOSPC", "t",
+                    "cat same told", "3\n" EARLIER "\nrename\nwrite\n");
 }
 
 Test(replace, a_link_to_nothing_stays_one)

@@ -114,7 +114,7 @@ Test(story_page, defaults_of_init_are_no_facts)
                 "xprotect --windows 2019 --sql-edition enterprise >log; for d in a b; do @ run "
                 "$d.json --runs 1 --fault 'PowerLoss N1' --report $d.md >log; grep -hE "
                 "'^. (Cluster|SQL Server|VMS) ' $d.md; done",
-                .has = {"Windows Server 2025 (assumed)", "2025 Enterprise (assumed)",
+                .has = {"Windows Server 2025 (assumed)", "2022 Enterprise (assumed)",
                         "XProtect Corporate (assumed)", "Windows Server 2019 |",
                         "2019 (assumed) Enterprise,"});
 }

@@ -82,7 +82,7 @@ Test(summary, says_how_it_ended)
     expect_has(GUIDE "--fault FailStorage --fault 'RepairStorage after 5m'", 0,
                " after the repair. ");
     expect_has(GUIDE "--fault 'Freeze Cluster1' --fault 'Thaw Cluster1 after 15s'", 0,
-               "We assumed that the freeze lasts 15 s. ");
+               "In this scenario, the freeze lasts 15 s. ");
     expect_has(GUIDE "--fault 'PowerLoss Cluster1' --fault 'HangService SQL Server Agent after 5s'",
                0, "\nThe SQL Server Agent hangs, but this has no effect");
     expect_has(PAUSED "--runs 1", 0, "Windows has no such command for this role");

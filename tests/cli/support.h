@@ -70,9 +70,12 @@ void expect_outcome(const struct outcome *outcome, struct expected expected);
 void expect_command(const char *command, struct expected expected);
 
 /* Each of these runs the command with `shell`, and checks its exit status. */
-#define expect_that(command, ...)      expect_command((command), (struct expected){__VA_ARGS__})
-#define expect_status(command, code)   expect_that(command, .status = (code))
-#define expect_is(command, code, out)  expect_that(command, .status = (code), .is = (out))
+#define expect_that(command, ...)     expect_command((command), (struct expected){__VA_ARGS__})
+#define expect_status(command, code)  expect_that(command, .status = (code))
+#define expect_is(command, code, out) expect_that(command, .status = (code), .is = (out))
+/* The content of a file that clustersim takes for an earlier result of its own. */
+#define EARLIER                        "Simulated by clustersim: earlier"
+
 #define expect_has(command, code, ...) expect_that(command, .status = (code), .has = {__VA_ARGS__})
 #define expect_says(command, code, ...)                                                            \
     expect_that(command, .status = (code), .says = {__VA_ARGS__})

@@ -35,7 +35,7 @@ Test(targets, mistakes_are_said_with_the_nearest_name)
     expect_says("@ run " LOSS " --target logn=5m", 2, "Did you mean \"Log in\"?");
     expect_says("@ run " LOSS " --target 'Log in=soon'", 2, "expected a duration");
     expect_says("@ run " LOSS " --target 'Log in=99.95'", 2,
-                "99.95 has no unit. Use \"99.95%\" for an availability, or a duration");
+                "\"99.95\" has no unit. Use \"99.95%\" for an availability, or a duration");
     expect_says("@ run " LOSS " --set 'Targets[Log in]=99.95'", 2,
                 "99.95 has no unit. Use \"99.95%");
     expect_says("@ run " LOSS " --set 'Targets[Log in]={\"Availability\": 100}'", 2,

@@ -83,5 +83,5 @@ Test(unused_values, a_comparison_counts_what_any_architecture_uses)
 Test(unused_values, check_says_what_it_leaves_out)
 {
     expect_is(CLUSTER "@ check d.json | grep -o 'Not checked.*retention.'", 0,
-              "Not checked: targets, load, retention.\n");
+              "Not checked: targets, load, retention,\n");
 }

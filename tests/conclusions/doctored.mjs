@@ -161,6 +161,8 @@ export const DOCTORS = {
         });
     }),
     runHasOneVerdict: of(/ test /, otherStatus),
+    suiteIsGreenIfAllIsWell: of(/ test /, otherStatus),
+    splitRolesAreJudged: ofEach(/^(?!.*OwnerNode)/, 'verdicts', verdict => { verdict.missedBy = 0; }),
     statusOfAllOthers: otherStatus,
     statusOfGates: otherStatus,
     describingChangesNothing: ofEach(/ compare /, 'differences', ({ designs }) => {

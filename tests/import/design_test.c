@@ -196,7 +196,7 @@ Test(imported_design, faults_at_the_export_and_a_local_sql_server_come_first)
     cs_export_add(&made, "Interfaces", "{'Node':'WEST','Network':'LAN','State':'Failed'}");
     service("WEST", "MSSQLSERVER", "SQL Server", "Auto");
     healthy();
-    HAS(attention(), "The witness Vote was not online");
+    cr_expect(made.design->is_witness_found_failed);
     HAS(attention(), "Network Beat was down");
     HAS(attention(), "WEST on LAN");
     HAS(attention(), "MSSQLSERVER on WEST");
@@ -577,10 +577,10 @@ Test(imported_design, what_was_switched_off_is_left_out_and_what_had_failed_star
     HAS(made.said, "DB Agent and SQL Server CEIP (CCTV) were switched off");
     HAS(made.said, "stopped at the export is left out: Old.");
     HAS(attention(), "DB Engine was not online");
-    HAS(attention(), "WEST was paused");
+    cr_expect_eq(made.design->nodes[1].found, CS_FOUND_PAUSED);
     cs_export_set(&made, "Nodes", "WEST", "{'State':1}");
     healthy();
-    HAS(attention(), "WEST was not up");
+    cr_expect_eq(made.design->nodes[1].found, CS_FOUND_DOWN);
 }
 
 Test(imported_design, sql_server_without_a_disk_gets_an_assumed_one)

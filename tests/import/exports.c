@@ -183,8 +183,8 @@ bool cs_export_try_configuration(struct cs_made_export *made,
     }
     const char *json = made->imported->json;
     cs_diags_init(&diags, made->arena);
-    made->design = cs_design_read(made->arena, "imported.json", json, strlen(json), nullptr,
-                                  &diags);
+    made->design = cs_design_read(made->arena, "imported.json", json, strlen(json),
+                                  &(struct cs_load_options){.is_as_found = true}, &diags);
     cr_assert_not_null(made->design, "%s: %s", diags.kept[0].path, diags.kept[0].message);
     return true;
 }

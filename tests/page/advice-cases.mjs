@@ -120,6 +120,8 @@ export const CASES = {
     STORAGE_SHUTDOWN: made('xprotect',
         { 'XProtect.Components[Failover Recording Server FOREC1].StandsInFor': null },
         on('10m', 'FailVideoStorage', { component: 'Recording Server REC1' })),
+    XP_EDITION: made('xprotect', { 'XProtect.Product': 'XProtect Professional+' },
+        on('10m', 'PowerLoss', { computer: 'REC1' })),
     CONTROLLER: made('three-nodes', { 'Storage.Controllers': ['A'] },
         on('10m', 'FailController', { controller: 'A' })),
     PATH: made('two-node', {}, ...network('iSCSI', '30m')),
@@ -180,6 +182,8 @@ const NOT_FOR_RUNS = [
     'STANDBY_SIZE',
     'BANDWIDTH',
     'VIDEO_COPY',
+    // It acts on the placements from which failures are tried.
+    'ROLES_TOGETHER',
     'POWER',
 ];
 export const KINDS = [...new Set([...readFileSync('study/advice/advice.def', 'utf8')

@@ -26,7 +26,7 @@ Test(people, what_a_client_or_a_database_came_to_is_explained)
     cs_explain_text(&paper, story, event);
     cr_expect_str_eq(out.bytes, "00:00:10.000  #34     action a  PowerLoss node N1\n"
                                 "00:00:10.000  #37     Log in    unavailable (the Management "
-                                "Server does not respond at its address)\n");
+                                "Server does not respond)\n");
     cr_expect_eq(cs_explain_find(story, &judgement, "client/Log in=unavailable", &why), event);
     const struct cs_record *ended = cs_explain_find(story, &judgement, "client/Log in=available",
                                                     &why);

@@ -210,7 +210,7 @@ Test(people, what_becomes_of_databases_and_components_is_told_in_plain_words)
         "00:00:10.000  N1 (Windows)             PowerLoss\n"
         "00:00:10.000  SQL Server               is unavailable (its node is down)\n"
         "00:00:10.000  Log in                   unavailable (the Management Server does not "
-        "respond at its address)\n"
+        "respond)\n"
         "00:00:10.000  database Surveillance    ONLINE -> OFFLINE (instance-ended)\n"
         "00:00:10.000  Smart Client OPS1        Running -> Waiting (a dependency is unavailable)\n"
         "00:00:29.500  node N2                  detects that its connection to N1 is closed <- "

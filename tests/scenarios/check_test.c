@@ -36,7 +36,7 @@ static const struct cs_review *review(struct cs_arena *arena, const char *name,
 {
     struct cs_diags diags;
     struct cs_text text = {0};
-    struct cs_load_options options = {.sets = sets};
+    struct cs_load_options options = {.sets = sets, .today = "2026-02-01"};
     while (options.n_sets < SETS && sets[options.n_sets] != nullptr) {
         options.n_sets++;
     }
@@ -312,9 +312,9 @@ Test(check, finds_all_that_is_wrong_with_the_printed_checklist)
         "Nodes[].LocalAdministrator, Storage.Type, ServiceAccounts[].PasswordExpires, XProtect\n"
         "advice CHK-SERVER-BASIS $.Cluster.WindowsServer: The cluster runs Windows Server 2016\n"
         "advice CHK-SERVER-SUPPORT $.Cluster.WindowsServer: The last day of support for Windows "
-        "Server 2016 is 12 January 2027\n"
+        "Server 2016 is 2027-01-12\n"
         "advice CHK-SQL-SUPPORT $.SqlServer.Version: The last day of support for SQL Server 2016 "
-        "is 14 July 2026\n";
+        "is 2026-07-14\n";
     struct cs_arena *arena = cs_arena_new((size_t)1 << 28);
     cr_expect_str_eq(said(arena, "printed"), expected);
     cs_arena_free(arena);

@@ -595,7 +595,7 @@ static const struct {
     {"an unknown root", "Clustr.SameSubnetDelay=1000",
      "--set 1:1:1: \"Clustr\" is not a member of a design or scenario. Did you mean \"Cluster\"? "
      "Members: Cluster, Nodes, Networks, Storage, Quorum, Groups, Title, until, \xe2\x80\xa6 and "
-     "29 more.\n"},
+     "30 more.\n"},
     {"an unknown element", "Groups[g2].Priority=1000",
      "--set 1:1:8: The list has no element \"g2\". Elements: G, H.\n"},
     {"an unknown property", "Cluster.SameSubnetDelai=1000",

@@ -456,8 +456,7 @@ Test(plan_safety, repeats_warnings_and_checks_all_states_before_it_moves_a_role)
 {
     const struct cs_acceptance_plan *plan = imported(".Nodes[0].State = 2");
     const char *text = preparation(plan);
-    HAS(text, "before you begin. NODE1 was paused at the export");
-    HAS(text, "In the design, no node is paused.\n");
+    HAS(text, "Resume or repair what is paused, down or failed");
     HAS(text, "-ne 'Online'");
     cr_expect_lt(strstr(text, "-ne 'Online'"), strstr(text, "Move-ClusterGroup"));
     HAS(checks_of(plan, "witness-disk"), "The core group and Available Storage must hold only");

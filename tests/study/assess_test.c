@@ -4,7 +4,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "scenarios/src/reader/design/targets.h"
+#include "scenarios/src/reader/design/target_words.h"
 #include "study/evaluation/failures/table.h"
 #include "study/search/choice.h"
 #include "study/years/replications.h"
@@ -43,7 +43,8 @@ static struct cs_assess_request *request_of(struct task task)
     struct cs_diags diags;
     cs_diags_init(&diags, arena);
     options->sets = sets;
-    options->n_sets = task.targets == nullptr ? 0 : cs_target_changes(arena, task.targets, sets);
+    options->n_sets = task.targets != nullptr;
+    sets[0] = task.targets == nullptr ? nullptr : cs_target_change(arena, task.targets);
     sets[options->n_sets] = task.set;
     options->n_sets += task.set != nullptr;
     const char *path = cs_arena_printf(arena, "%s/scenarios/designs/%s.json", CS_SOURCE_DIR,

@@ -127,7 +127,7 @@ Test(catalogue, has_common_causes_without_their_rates_too)
     cr_expect(cs_failure_is_unrated(site));
     cr_expect_null(site->part);
     cr_expect_str_eq(site->repair.name, "RestoreSitePower");
-    cr_expect_eq(all->most_steps, site->fault.n_steps);
+    cr_expect_geq(all->most_steps, site->fault.n_steps);
     const struct cs_failure *update = named(all, "BadUpdate SQL Server");
     cr_expect_str_eq(update->title, "Faulty update (SQL Server)");
     cr_expect_str_eq(update->repair.name, "RollBackUpdate SQL Server");

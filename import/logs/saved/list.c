@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "import/logs/saved/saved.h"
+#include "sim/base/caseless.h"
 
 /* The field that the line's label names, and what follows that. NULL: it has no label. */
 static const char *read_label(const char *line, enum cs_event_field *field)
@@ -25,6 +26,10 @@ bool cs_saved_list_begins(const char *line)
 {
     enum cs_event_field field = CS_FIELDS;
     const char *value = read_label(line, &field);
+    if (value != nullptr &&
+        (cs_caseless_begins(line, "TimeCreated ") || cs_caseless_begins(line, "Event ID:"))) {
+        return true;
+    }
     return value != nullptr && field == CS_FIELD_PROVIDER &&
            (strstr(value, "FailoverClustering") != nullptr || strstr(value, "ClusSvc") != nullptr ||
             strstr(value, "MSSQL") != nullptr ||

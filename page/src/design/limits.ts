@@ -19,7 +19,7 @@ export function withMember(object: JsonObject, name: string, value: Json | undef
 /** "quarter" of "99.9% per quarter"; empty for the long run. */
 export function periodOf(availability: Json | undefined): string {
     const text = typeof availability === 'string' ? availability.toLowerCase() : '';
-    return /per\s+(\w+)/.exec(text)?.[1] ?? '';
+    return /month|quarter|year/.exec(text)?.[0] ?? '';
 }
 
 /** A percentage alone keeps the period that the target has. */

@@ -6,6 +6,8 @@ import type { ComponentType } from './vocabulary';
 export interface Step {
     /** Since the first step. */
     readonly delay_us: number;
+    /** The delay counts from the end of this step. */
+    readonly afterStep?: number;
     /** It goes into a scenario as it is, with an `id` and a time. */
     readonly action: JsonObject;
 }
@@ -114,7 +116,9 @@ export function clusterOf(json: string): Cluster {
         ),
     );
     for (const { title, kind, steps, repair, component, planned } of listed.failures) {
-        if (steps.length === 1 && owners.has(keyOf(steps[0]))) {
+        // An event of the timeline has a fixed time, and can't wait for another one.
+        const waits = steps.some(({ afterStep }) => afterStep !== undefined);
+        if (waits || (steps.length === 1 && owners.has(keyOf(steps[0])))) {
             continue;
         }
         const isShared = component === null;

@@ -180,7 +180,7 @@ const char *cs_say_architecture_reason(const struct cs_document *words,
     const char *targets = cs_say_so_many_targets(words, met, all->n_target_limits);
     if (all->reason == CS_CHOICE_PRICE &&
         cs_count_verdicts(choice->limit_verdicts, all->n_target_limits, CS_TARGET_MISSED) > 0) {
-        targets = CS_SAID(words, CS_T_ARCHITECTURES_BUT_RECORDING, {"targets", targets});
+        targets = cs_doc_fixed(words, CS_T_ARCHITECTURES_BUT_RECORDING);
     }
     const char *budget = all->budget == nullptr ? "" : all->budget->text;
     const char *text = CS_SAID(

@@ -407,8 +407,8 @@ void cs_review_design(struct cs_review *review, const struct cs_json *json, cons
                             .sql = cs_json_member(root, "SqlServer"),
                             .xprotect = cs_json_member(root, "XProtect"),
                             .pair = cs_json_member(root, "ManagementServerFailover"),
-                            .design = design,
-                            .today = today};
+                            .design = design};
+    review->date = cs_arena_strdup(review->arena, today);
     review->file = design->file;
     review->title = design->title;
     review->imported = design->imported;
@@ -428,6 +428,7 @@ void cs_review_design(struct cs_review *review, const struct cs_json *json, cons
             c.without_xprotect = c.without_xprotect && c.resource_of[i] == CS_NONE;
         }
     }
+    cs_check_state(&c);
     cs_check_servers(&c);
     cs_check_virtual(&c);
     cs_check_domains(&c);

@@ -70,6 +70,7 @@ struct cs_review {
     const char *accepted[CS_CHECKS];
     size_t n_accepted[CS_CHECKS];
     const char *imported; /* the design's */
+    const char *date;     /* with which expiry dates were compared: "2026-01-01" */
     struct cs_assumed_number *assumed;
     size_t n_assumed;
     const char *unsaid; /* the finding of CHK-ASSUMED-UNSAID without the names of members; NULL */

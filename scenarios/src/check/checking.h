@@ -4,6 +4,7 @@
 
 #include "models/sql/data_places.h"
 #include "scenarios/src/check/check.h"
+#include "scenarios/src/check/versions.h"
 #include "scenarios/src/reader/json.h"
 
 /* A review in progress: the design, and the places in the tree that it was read from. */
@@ -17,7 +18,6 @@ struct cs_checking {
     /* By place in the design; NULL for what cs_design_complete has added. */
     const cJSON **nodes, **networks, **disks, **groups, **resources;
     int resource_of[CS_COMPONENT_TYPES]; /* see cs_resource_of_component */
-    const char *today;                   /* "2026-01-01": the first day of the run */
 };
 
 /* Says that the check has something to look at. */
@@ -99,12 +99,20 @@ void cs_check_registration(struct cs_checking *c);
 void cs_check_accounts(struct cs_checking *c);
 void cs_check_names(struct cs_checking *c);
 void cs_check_assumed(struct cs_checking *c);
+void cs_check_state(struct cs_checking *c);
 
-/* Finds a version, such as "2012 R2" of "Windows Server", whose support has ended. */
+/* How a date stands to that of the review. "Soon" is within a year. */
+enum cs_expiry { CS_EXPIRES_NEVER, CS_EXPIRES_LATER, CS_EXPIRES_SOON, CS_HAS_EXPIRED };
+
+/* `date` is like "2026-01-01", with or without a time; any other text, or NULL, is never. */
+enum cs_expiry cs_expiry_of(const struct cs_checking *c, const char *date);
+
+/* Finds a release of "Windows Server" or "SQL Server" whose support has ended or ends soon, with
+ * `check`, and one that is much newer than XProtect. */
 void cs_check_support(struct cs_checking *c, enum cs_check_id check, const cJSON *place,
-                      const char *product, const char *version);
+                      const char *product, const struct cs_release *release);
 
-/* Reviews a design that was read from `root`. */
+/* Reviews a design that was read from `root`, as of `today`, such as "2026-01-01". */
 void cs_review_design(struct cs_review *review, const struct cs_json *json, const cJSON *root,
                       const struct cs_design *design, const char *today);
 

@@ -284,8 +284,8 @@ void cs_check_recorders(struct cs_checking *c)
     }
     const char *product = cs_text_of(c->xprotect, "Product");
     if (product != nullptr && all.n_standbys > 0) {
-        CS_FIND_IF(!cs_mentions(product, "Corporate") && !cs_mentions(product, "Expert"), c,
-                   CS_K_XP_STANDBY_PRODUCT, cs_json_member(c->xprotect, "Product"),
+        CS_FIND_IF(c->design->xprotect.lacks_standbys, c, CS_K_XP_STANDBY_PRODUCT,
+                   cs_json_member(c->xprotect, "Product"),
                    "Failover recording servers need XProtect Expert or Corporate, not %s", product);
     }
     for (int s = 0; s < all.n_standbys; s++) {

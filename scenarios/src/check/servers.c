@@ -24,7 +24,8 @@ static void check_windows(struct cs_checking *c)
                "The cluster runs Windows Server %s", cluster);
     CS_FIND_IF(windows == CS_WIN_2016, c, CS_K_SERVER_BASIS, version,
                "The cluster runs Windows Server %s", cluster);
-    cs_check_support(c, CS_K_SERVER_SUPPORT, version, "Windows Server", cluster);
+    cs_check_support(c, CS_K_SERVER_SUPPORT, version, "Windows Server",
+                     &cs_windows_releases[windows]);
     for (int n = 0; n < c->design->n_nodes; n++) {
         const char *own = own_version(c, c->nodes[n]);
         CS_FIND_IF(own != nullptr && strcmp(own, cluster) != 0, c, CS_K_SERVER_VERSIONS,

@@ -17,20 +17,6 @@ static const cJSON *planned(const struct cs_checking *c)
     return item;
 }
 
-/* The four digits of a version of SQL Server in a text; 0 when it has none. */
-static int version_in(const char *text)
-{
-    static const int versions[] = {2008, 2012, 2014, 2016, 2017, 2019, 2022, 2025};
-    for (size_t i = 0; i < CS_LEN(versions); i++) {
-        char digits[5] = {(char)('0' + versions[i] / 1000), (char)('0' + versions[i] / 100 % 10),
-                          (char)('0' + versions[i] / 10 % 10), (char)('0' + versions[i] % 10)};
-        if (cs_mentions(text, digits)) {
-            return versions[i];
-        }
-    }
-    return 0;
-}
-
 static bool is_outside(const struct cs_checking *c)
 {
     return cs_text_of(c->sql, "Computer") != nullptr;
@@ -88,19 +74,16 @@ static void check_version(struct cs_checking *c)
         text = cs_text_of(planned(c), "Software");
         place = cs_place_of(planned(c), "Software");
     }
-    int version = version_in(text);
-    if (version != 0) {
-        cs_check_support(c, CS_K_SQL_SUPPORT, place, "SQL Server",
-                         cs_arena_printf(c->arena, "%d", version));
+    const struct cs_release *release = cs_sql_release_in(text);
+    if (release != nullptr) {
+        cs_check_support(c, CS_K_SQL_SUPPORT, place, "SQL Server", release);
     }
-    if (version == 0 || is_outside(c)) {
+    if (release == nullptr || is_outside(c)) {
         return;
     }
-    enum cs_windows windows = c->design->windows;
-    const struct cs_windows_range runs_on = cs_windows_for_sql(version);
-    CS_FIND_IF(windows < runs_on.oldest || windows > runs_on.newest, c, CS_K_SQL_WINDOWS, place,
-               "SQL Server %d is not supported on Windows Server %s", version,
-               cs_windows_name(windows));
+    CS_FIND_IF(!cs_runs_on(release, c->design->windows), c, CS_K_SQL_WINDOWS, place,
+               "SQL Server %s is not supported on Windows Server %s", release->name,
+               cs_windows_name(c->design->windows));
 }
 
 static void check_there(struct cs_checking *c)
@@ -320,8 +303,13 @@ static void check_account(struct cs_checking *c, const cJSON *item)
     if (expires != nullptr) {
         bool never = cJSON_IsFalse(expires) ||
                      (cJSON_IsString(expires) && cs_same_name(expires->valuestring, "never"));
-        CS_FIND_IF(!never, c, CS_K_ACCOUNT_PASSWORD, expires, "The password of account %s expires",
-                   name);
+        const char *date = cs_text_of(item, "PasswordExpires");
+        const bool has_expired = cs_expiry_of(c, date) == CS_HAS_EXPIRED;
+        CS_FIND_IF(has_expired, c, CS_K_ACCOUNT_EXPIRED, expires,
+                   "The password of account %s expired on %s", name, date);
+        CS_FIND_IF(!never && !has_expired, c, CS_K_ACCOUNT_PASSWORD, expires,
+                   "The password of account %s expires%s%s", name, date != nullptr ? " on " : "",
+                   date != nullptr ? date : "");
     }
     if (cs_mentions(cs_text_of(item, "Purpose"), "XProtect") ||
         cs_same_name(name, cs_text_of(c->xprotect, "ServiceAccount"))) {

@@ -232,12 +232,15 @@ static void check_certificate(struct cs_checking *c, int node)
                cs_place_of(item, "ThumbprintSet"),
                "The certificate thumbprint is not set on node %s", name);
     const char *expires = cs_text_of(item, "Expires");
-    bool dated = expires != nullptr && !cs_same_name(expires, "never");
-    bool expired = dated && strncmp(expires, c->today, strlen("2026-01-01")) <= 0;
-    CS_FIND_IF(expired, c, CS_K_XP_CERTIFICATE_EXPIRED, cs_place_of(item, "Expires"),
-               "The certificate of node %s expired on %s", name, expires != nullptr ? expires : "");
-    CS_FIND_IF(dated && !expired, c, CS_K_XP_CERTIFICATE_EXPIRES, cs_place_of(item, "Expires"),
-               "The certificate of node %s expires on %s", name, expires != nullptr ? expires : "");
+    const enum cs_expiry expiry = cs_expiry_of(c, expires);
+    const cJSON *place = cs_place_of(item, "Expires");
+    CS_FIND_IF(expiry == CS_HAS_EXPIRED, c, CS_K_XP_CERTIFICATE_EXPIRED, place,
+               "The certificate of node %s expired on %s", name, expires);
+    CS_FIND_IF(expiry == CS_EXPIRES_SOON, c, CS_K_XP_CERTIFICATE_SOON, place,
+               "The certificate of node %s expires on %s, within a year of %s", name, expires,
+               c->review->date);
+    CS_FIND_IF(expiry == CS_EXPIRES_LATER, c, CS_K_XP_CERTIFICATE_EXPIRES, place,
+               "The certificate of node %s expires on %s", name, expires);
 }
 
 static void check_protection(struct cs_checking *c)

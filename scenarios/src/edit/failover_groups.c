@@ -71,3 +71,27 @@ void cs_edit_fit_groups(struct cs_edit *edit, const cJSON *original, bool stay)
         }
     }
 }
+
+/* Whether the group's first standby is in the place of the recording server. */
+static bool is_beside(const cJSON *root, const char *group, const cJSON *recorder)
+{
+    const cJSON *xprotect = cs_json_member(root, "XProtect");
+    const cJSON *first = cs_edit_first(cs_edit_named(xprotect, "FailoverGroups", group), "Servers");
+    const cJSON *standby = cs_edit_named(xprotect, "Components", cs_text_at(first));
+    return cs_same_name(place_of(root, standby), place_of(root, recorder));
+}
+
+void cs_edit_prefer_other_place(struct cs_edit *edit)
+{
+    for (cJSON *it = cs_edit_first(cs_json_member(edit->root, "XProtect"), "Components");
+         it != nullptr; it = it->next) {
+        const char *first = cs_arena_strdup(edit->arena, cs_edit_text(it, "PrimaryFailoverGroup"));
+        const char *second = cs_arena_strdup(edit->arena,
+                                             cs_edit_text(it, "SecondaryFailoverGroup"));
+        if (second != nullptr && is_beside(edit->root, first, it) &&
+            !is_beside(edit->root, second, it)) {
+            cs_edit_set(edit, it, "'PrimaryFailoverGroup':$,'SecondaryFailoverGroup':$", second,
+                        first);
+        }
+    }
+}

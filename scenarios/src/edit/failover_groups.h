@@ -10,4 +10,7 @@
  * standby of its own leaves its groups. Unless they `stay`, the groups are removed. */
 void cs_edit_fit_groups(struct cs_edit *edit, const cJSON *original, bool stay);
 
+/* Gives each recording server the group in another place as its first choice, if it has one. */
+void cs_edit_prefer_other_place(struct cs_edit *edit);
+
 #endif

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "scenarios/src/reader/design/targets.h"
+#include "scenarios/src/reader/design/target_merge.h"
 
 void cs_edit_new(struct cs_edit *edit, struct cs_arena *arena)
 {
@@ -144,58 +144,26 @@ cJSON *cs_edit_object(struct cs_edit *edit, cJSON *object, const char *key)
     return cs_json_member(object, key);
 }
 
-/* "5m", "99.9", or "0s after Node or Site failures"; NULL if the target has no such limit. */
-static const char *limit_text(struct cs_arena *arena, const cJSON *target, const char *member)
-{
-    const cJSON *limit = cs_json_member(target, member);
-    if (!cJSON_IsString(limit)) {
-        return cJSON_IsNumber(limit) ? cs_arena_printf(arena, "%.10g%%", limit->valuedouble)
-                                     : nullptr;
-    }
-    const cJSON *types = strcmp(member, "DataLoss") == 0 ? cs_json_member(target, "DataLossAfter")
-                                                         : nullptr;
-    const cJSON *first = cJSON_IsArray(types) ? types->child : types;
-    const char *text = cs_arena_strdup(arena, limit->valuestring);
-    for (const cJSON *it = first; cJSON_IsString(it); it = it == types ? nullptr : it->next) {
-        text = cs_arena_printf(arena, "%s %s %s", text, it == first ? "after" : "or",
-                               it->valuestring);
-    }
-    return first == nullptr ? text : cs_arena_printf(arena, "%s failures", text);
-}
-
-static void set_limits(struct cs_edit *edit, cJSON *own, const cJSON *given,
-                       struct cs_text *replaced)
-{
-    for (const cJSON *limit = given->child; limit != nullptr; limit = limit->next) {
-        const bool is_limit = strcmp(limit->string, "DataLossAfter") != 0;
-        const char *was = is_limit ? limit_text(edit->arena, own, limit->string) : nullptr;
-        const char *is = limit_text(edit->arena, given, limit->string);
-        if (was != nullptr && !cs_same_text(was, is)) {
-            cs_text_printf(replaced, "%sThe limit %s of %s was %s, and is now %s.",
-                           replaced->length == 0 ? "" : " ", limit->string, own->string, was, is);
-        }
-        if (strcmp(limit->string, "DataLoss") == 0) { /* for all failures, unless types follow */
-            cs_edit_copy(edit, own, "DataLossAfter", nullptr);
-        }
-        cs_edit_copy(edit, own, limit->string, limit);
-    }
-}
-
 const char *cs_edit_set_targets(struct cs_edit *edit, const char *targets)
 {
-    struct cs_text replaced = {};
-    for (const cJSON *it = targets == nullptr ? nullptr : parse(edit, targets)->child;
-         it != nullptr; it = it->next) {
-        cJSON *all = cs_edit_object(edit, edit->root, "Targets");
-        cJSON *own = cJSON_GetObjectItem(all, it->string); /* in any letter case */
-        const char *name = cs_arena_strdup(edit->arena, own == nullptr ? it->string : own->string);
-        if (cJSON_IsString(own)) { /* one limit alone */
-            cs_edit_set(edit, all, "$:{$:$}", name, cs_target_member_of(own->valuestring),
-                        own->valuestring);
-        }
-        set_limits(edit, cs_edit_object(edit, all, name), it, &replaced);
+    if (targets == nullptr) {
+        return nullptr;
     }
-    return replaced.length == 0 ? nullptr : cs_text_keep(edit->arena, &replaced);
+    struct cs_target_merge merge = {.arena = edit->arena,
+                                    .json = edit->json,
+                                    .targets = cs_edit_object(edit, edit->root, "Targets")};
+    for (const cJSON *it = parse(edit, targets)->child; it != nullptr; it = it->next) {
+        cs_target_merge(&merge, cs_target_key(&merge, it->string), it);
+    }
+    struct cs_text notes = {};
+    for (size_t i = 0; i < merge.n_replaced; i++) {
+        const struct cs_replaced_limit *it = &merge.replaced[i];
+        if (strcmp(it->was, it->is) != 0) {
+            cs_text_printf(&notes, "%sThe limit of %s for %s was %s, and is now %s.",
+                           notes.length == 0 ? "" : " ", it->service, it->kind, it->was, it->is);
+        }
+    }
+    return notes.length == 0 ? nullptr : cs_text_keep(edit->arena, &notes);
 }
 
 cJSON *cs_edit_list(struct cs_edit *edit, cJSON *object, const char *key)

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "scenarios/src/check/checking.h"
-#include "scenarios/src/reader/design/targets.h"
 #include "scenarios/src/reader/file.h"
 #include "scenarios/src/reader/given_rates.h"
 #include "scenarios/src/reader/loading.h"
@@ -46,7 +45,8 @@ static void begin(struct load *load, struct cs_arena *arena, const struct cs_loa
                                       .diags = diags,
                                       .rules = options->rules,
                                       .n_rules = options->n_rules,
-                                      .review = options->review};
+                                      .review = options->review,
+                                      .is_as_found = options->is_as_found};
     size_t count = options->n_sets + request->changes.count;
     load->sets = CS_NEW_ARRAY(arena, struct cs_override, count + 1);
     for (size_t i = 0; i < count; i++) {
@@ -97,37 +97,6 @@ static void apply_changes(struct load *load, const cJSON *scenario, cJSON *desig
     cs_given_rates_settle(&rates);
 }
 
-/* Replaces the limits that `target` gives, and keeps the others. */
-static void merge_target(struct cs_reader *reader, cJSON *all, const cJSON *target)
-{
-    struct cs_json *json = reader->json;
-    const char *name = cs_keep(reader, target->string);
-    const struct cs_place place = cs_json_key_place(json, target);
-    cs_target_open(reader, place, all, name);
-    cJSON *own = cs_json_member(all, name);
-    const cJSON *share = cJSON_IsString(target) ? target : cs_json_member(target, "Availability");
-    if (cJSON_IsObject(own) &&
-        (cJSON_IsNumber(share) || cs_percent_read(cs_text_at(share), &(struct cs_decimal){}))) {
-        cJSON_DeleteItemFromObjectCaseSensitive(own, "MissedPeriods"); /* the long run has none */
-    }
-    if (!cJSON_IsObject(own) ||
-        !(cJSON_IsString(target) || (cJSON_IsObject(target) && target->child != nullptr))) {
-        cs_json_put(json, all, name, place, cs_json_copy(json, target));
-    } else if (cJSON_IsString(target)) {
-        cs_json_put(json, own, cs_target_member_of(target->valuestring), place,
-                    cs_json_copy(json, target));
-    } else {
-        if (cs_json_member(target, "DataLoss") !=
-            nullptr) { /* for all failures, unless types follow */
-            cJSON_DeleteItemFromObjectCaseSensitive(own, "DataLossAfter");
-        }
-        for (const cJSON *limit = target->child; limit != nullptr; limit = limit->next) {
-            cs_json_put(json, own, cs_keep(reader, limit->string), cs_json_key_place(json, limit),
-                        cs_json_copy(json, limit));
-        }
-    }
-}
-
 /* Puts the scenario's targets among those of its design. */
 static void apply_targets(struct load *load, const cJSON *scenario, cJSON *design)
 {
@@ -137,17 +106,8 @@ static void apply_targets(struct load *load, const cJSON *scenario, cJSON *desig
         cJSON_Delete(cJSON_DetachItemViaPointer(design, cs_json_member(design, "Targets")));
         return;
     }
-    if (targets == nullptr || !cs_is_object(reader, targets, "targets (service and duration)")) {
-        return;
-    }
-    cJSON *all = cs_json_member(design, "Targets");
-    if (all == nullptr) {
-        all = cs_json_object(reader->json, cs_json_place(reader->json, targets));
-        cs_json_put(reader->json, design, "Targets", cs_json_key_place(reader->json, targets), all);
-    }
-    for (const cJSON *target = targets->child; target != nullptr && cJSON_IsObject(all);
-         target = target->next) {
-        merge_target(reader, all, target);
+    if (targets != nullptr) {
+        cs_override_targets(reader, design, targets);
     }
 }
 
@@ -379,12 +339,14 @@ static uint64_t fingerprint_of(const cJSON *design)
     return digest;
 }
 
-/* Reviews the design as of the day on which the run, or else any run, begins. */
+/* A scenario that names its first day is reviewed as of that day. */
 static void review(struct load *load, const cJSON *root, const struct cs_design *design)
 {
     const cJSON *starts_on = cs_json_member(root, "startsOn");
     cs_review_design(load->options->review, load->reader.json, load->design, design,
-                     cJSON_IsString(starts_on) ? starts_on->valuestring : "2026-01-01");
+                     cJSON_IsString(starts_on)         ? starts_on->valuestring
+                     : load->options->today != nullptr ? load->options->today
+                                                       : "2026-01-01");
 }
 
 static void put_text(struct load *load, cJSON *object, const char *key, const char *text)

@@ -17,6 +17,8 @@ struct cs_load_options {
     size_t n_rules;
     bool regular;             /* read regular files only, so that a pipe cannot block */
     bool closed;              /* open no other file: the scenario must contain its design */
+    bool is_as_found;         /* start from each "State" of the design, and not repaired */
+    const char *today;        /* the date of a review, such as "2027-01-10"; NULL: 2026-01-01 */
     struct cs_review *review; /* also review the design (scenarios/src/check/check.h); NULL: no */
 };
 

@@ -2,13 +2,14 @@
 
 #include <string.h>
 
-#include "scenarios/src/reader/design/targets.h"
+#include "scenarios/src/reader/design/target_merge.h"
+#include "scenarios/src/reader/design/target_words.h"
 #include "scenarios/src/reader/unquoted.h"
 #include "sim/base/spelling.h"
 
-const char *const cs_scenario_members[] = {"$schema", "title",  "description", "cites",    "design",
-                                           "changes", "until",  "startsAt",    "startsOn", "seed",
-                                           "actions", "expect", "tags",        "targets"};
+const char *const cs_scenario_members[] = {
+    "$schema",  "title", "description", "cites",  "design", "changes", "until",      "startsAt",
+    "startsOn", "seed",  "actions",     "expect", "tags",   "targets", "replication"};
 const size_t cs_scenario_members_count = CS_LEN(cs_scenario_members);
 
 /* Reports an error in a path, `at` being the place in it. */
@@ -147,20 +148,44 @@ bool cs_override_is_scenarios(const struct cs_override *override)
 
 bool cs_override_has_root(struct cs_reader *reader, const struct cs_override *override)
 {
-    static const char *const roots[] = {
-        "Cluster",      "Nodes",           "Networks",
-        "Storage",      "Quorum",          "Groups",
-        "Title",        "until",           "seed",
-        "startsAt",     "actions",         "expect",
-        "design",       "Computers",       "SqlServer",
-        "XProtect",     "ServiceAccounts", "ClusterServices",
-        "title",        "startsOn",        "description",
-        "Failures",     "RepairCrews",     "OperatorReaction",
-        "ForcingDelay", "TakeoverFailure", "UpdateTime",
-        "Targets",      "targets",         "Costs",
-        "FaultDomains", "Hypervisor",      "Monitoring",
-        "Assessment",   "NotSimulated",    "ManagementServerFailover",
-        "Accepted"};
+    static const char *const roots[] = {"Cluster",
+                                        "Nodes",
+                                        "Networks",
+                                        "Storage",
+                                        "Quorum",
+                                        "Groups",
+                                        "Title",
+                                        "until",
+                                        "seed",
+                                        "replication",
+                                        "startsAt",
+                                        "actions",
+                                        "expect",
+                                        "design",
+                                        "Computers",
+                                        "SqlServer",
+                                        "XProtect",
+                                        "ServiceAccounts",
+                                        "ClusterServices",
+                                        "title",
+                                        "startsOn",
+                                        "description",
+                                        "Failures",
+                                        "RepairCrews",
+                                        "OperatorReaction",
+                                        "ForcingDelay",
+                                        "TakeoverFailure",
+                                        "UpdateTime",
+                                        "Targets",
+                                        "targets",
+                                        "Costs",
+                                        "FaultDomains",
+                                        "Hypervisor",
+                                        "Monitoring",
+                                        "Assessment",
+                                        "NotSimulated",
+                                        "ManagementServerFailover",
+                                        "Accepted"};
     const char *name = cs_arena_text(reader->arena, override->path, strcspn(override->path, ".["));
     for (size_t i = 0; i < CS_LEN(roots); i++) {
         if (strcmp(name, roots[i]) == 0) {
@@ -321,11 +346,7 @@ static void change_member(struct cs_reader *reader, const struct cs_override *ov
     if (!cJSON_IsNull(override->value)) {
         cs_json_put(reader->json, object, segment->name, override->place, override->value);
     } else if (cs_json_member(object, segment->name) == nullptr) {
-        /* --target removes these if they are there. */
-        if (strcmp(segment->name, "DataLossAfter") != 0 &&
-            strcmp(segment->name, "MissedPeriods") != 0) {
-            no_member(reader, override, object, segment);
-        }
+        no_member(reader, override, object, segment);
     } else {
         cJSON_DeleteItemFromObjectCaseSensitive(object, segment->name);
     }
@@ -401,7 +422,7 @@ static cJSON *enter_open(struct cs_reader *reader, const struct cs_override *ove
     if ((all || one || optional) && !segment->last && cJSON_IsObject(object)) {
         (void)make_member(reader, override, object, segment->name);
         if (object == cs_json_member(root, "Targets")) {
-            cs_target_open(reader, override->place, object, segment->name);
+            cs_target_open(reader->json, override->place, object, segment->name);
         }
     }
     return object;
@@ -434,8 +455,30 @@ static void open_core_group(struct cs_reader *reader, const struct cs_override *
     cs_json_append(reader->json, groups, core);
 }
 
+void cs_override_targets(struct cs_reader *reader, cJSON *design, const cJSON *targets)
+{
+    struct cs_json *json = reader->json;
+    if (!cs_is_object(reader, targets, "targets (service and duration)")) {
+        return;
+    }
+    if (cs_json_member(design, "Targets") == nullptr) {
+        const struct cs_place place = cs_json_place(json, targets);
+        cs_json_put(json, design, "Targets", place, cs_json_object(json, place));
+    }
+    struct cs_target_merge merge = {
+        .arena = reader->arena, .json = json, .targets = cs_json_member(design, "Targets")};
+    for (const cJSON *it = targets->child; it != nullptr && cJSON_IsObject(merge.targets);
+         it = it->next) {
+        cs_target_merge(&merge, cs_keep(reader, it->string), it);
+    }
+}
+
 void cs_override_apply(struct cs_reader *reader, cJSON *root, const struct cs_override *override)
 {
+    if (strcmp(override->path, CS_MORE_TARGETS) == 0) {
+        cs_override_targets(reader, root, override->value);
+        return;
+    }
     cJSON *object = root;
     struct segment segment = {0};
     for (const char *at = override->path; !segment.last;) {

@@ -45,4 +45,7 @@ void cs_override_apply(struct cs_reader *reader, cJSON *root, const struct cs_ov
 extern const char *const cs_scenario_members[];
 extern const size_t cs_scenario_members_count;
 
+/* Merges an object like "Targets" into those of the design. */
+void cs_override_targets(struct cs_reader *reader, cJSON *design, const cJSON *targets);
+
 #endif

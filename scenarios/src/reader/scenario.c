@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "scenarios/src/reader/dates.h"
+#include "scenarios/src/reader/design/state.h"
 #include "scenarios/src/reader/file.h"
 #include "scenarios/src/reader/override.h"
 
@@ -131,6 +132,12 @@ static void read_top(struct cs_scenario_reader *s, const cJSON *root)
     if (seed != nullptr && !cs_read_seed(reader, seed, &scenario->seed)) {
         scenario->seed = 1;
     }
+    const cJSON *replication = cs_json_member(root, "replication");
+    int64_t number = 0;
+    if (replication != nullptr &&
+        cs_read_integer(reader, replication, 0, UINT32_MAX, nullptr, &number)) {
+        scenario->replication = (uint32_t)number;
+    }
 }
 
 void cs_scenario_check_top(struct cs_reader *reader, const cJSON *root)
@@ -194,5 +201,8 @@ struct cs_scenario *cs_scenario_from_json(struct cs_reader *reader, const cJSON 
     cs_scenario_read_actions(&s, root);
     cs_scenario_read_expectations(&s, root);
     cs_scenario_expect_targets(&s);
+    if (reader->is_as_found) {
+        cs_scenario_start_as_found(reader->arena, s.scenario);
+    }
     return reader->diags->count == before ? s.scenario : nullptr;
 }

@@ -119,6 +119,32 @@ static void set_line(struct adding *adding, const struct cs_service_target *targ
                                                                       : 0;
 }
 
+static void expect_loss(struct adding *adding, const struct cs_service_target *target,
+                        const struct cs_loss_limit *limit)
+{
+    struct cs_arena *arena = adding->arena;
+    const bool is_named = target->losses.count > 1 && limit->after != 0;
+    const char *after = is_named ? cs_arena_printf(arena, " after a %s",
+                                                   cs_failure_types_title(arena, limit->after))
+                                 : "";
+    const int first = adding->count;
+    adding->accepted = limit->accepted;
+    if (target->unstored != nullptr) {
+        add(adding, "target-data-loss", limit->most,
+            cs_arena_printf(arena, "%s%s", target->unstored, after))
+            ->to = target->unstored;
+    }
+    for (int i = 0; i < target->n_databases; i++) {
+        const char *name = strchr(target->databases[i], '/') + 1;
+        add(adding, "target-data-loss", limit->most,
+            cs_arena_printf(arena, "data in %s%s", name, after))
+            ->object = target->databases[i];
+    }
+    for (int i = first; is_named && i < adding->count; i++) {
+        adding->list[i].types = cs_failure_types_wire(arena, limit->after);
+    }
+}
+
 static void expect_target(struct adding *adding, const struct cs_service_target *target)
 {
     adding->subject = target->subject;
@@ -135,19 +161,9 @@ static void expect_target(struct adding *adding, const struct cs_service_target 
             add(adding, "target-outage", target->after[type], names->title)->to = names->wire;
         }
     }
-    if (target->data_loss == 0) {
-        return;
-    }
     set_line(adding, target, CS_AFTER_OTHER);
-    adding->accepted = target->accepted.data_loss;
-    if (target->unstored != nullptr) {
-        add(adding, "target-data-loss", target->data_loss, target->unstored)->to = target->unstored;
-    }
-    for (int i = 0; i < target->n_databases; i++) {
-        const char *name = strchr(target->databases[i], '/') + 1;
-        add(adding, "target-data-loss", target->data_loss,
-            cs_arena_printf(adding->arena, "data in %s", name))
-            ->object = target->databases[i];
+    for (int i = 0; i < target->losses.count; i++) {
+        expect_loss(adding, target, &target->losses.list[i]);
     }
 }
 
@@ -158,11 +174,14 @@ void cs_scenario_expect_targets(struct cs_scenario_reader *s)
     if (design->n_targets == 0) {
         return;
     }
-    int most = CS_AFTER_TYPES + design->sql.n_databases + 2; /* of a target */
+    int room = scenario->n_expectations;
+    for (const struct cs_service_target *it = design->targets;
+         it < design->targets + design->n_targets; it++) {
+        room += CS_AFTER_TYPES + it->losses.count * (it->n_databases + 1);
+    }
     struct adding adding = {
         .arena = s->reader->arena, .count = scenario->n_expectations, .file = scenario->file};
-    adding.list = CS_NEW_ARRAY(s->reader->arena, struct cs_expectation,
-                               (size_t)(adding.count + most * design->n_targets));
+    adding.list = CS_NEW_ARRAY(s->reader->arena, struct cs_expectation, (size_t)room);
     for (int i = 0; i < adding.count; i++) {
         adding.list[i] = scenario->expectations[i];
     }

@@ -39,7 +39,7 @@ bool cs_member_takes_list(const char *member)
         member, "Addresses AntiAffinityClassNames Arrays Certificates ClusterServices "
                 "Components Computers Controllers Databases DependsOn Directories Disks Do "
                 "AvailabilityGroups DataLossAfter FailoverGroups Forbid NotSimulated Replicas "
-                "Assumed Servers Try "
+                "Also Assumed Servers Try "
                 "FaultDomains Groups InstalledOn Interfaces Networks Nodes PossibleOwners "
                 "PreferredOwners RegisteredServices RepairCrews Resources RoutedTo SeenBy "
                 "ServiceAccounts StandsInFor Switches Undo Unknown actions cites expect sides tags "

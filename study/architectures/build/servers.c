@@ -157,7 +157,8 @@ static void add_computers(struct cs_sketch *sketch)
     for (int i = 0; i < (sketch->architecture == CS_ARCHITECTURE_PAIR ? 2 : 1); i++) {
         cs_edit_set(edit,
                     cs_edit_computer(edit, &edit->slots[i], "SQL Server and Management Server"),
-                    "'WindowsServer':$", cs_windows_name(edit->from->windows));
+                    "'WindowsServer':$",
+                    edit->from->assumes_windows ? nullptr : cs_windows_name(edit->from->windows));
     }
     cs_edit_set(edit, cs_json_member(edit->root, "SqlServer"), "'Computer':$", name);
     if (sketch->architecture == CS_ARCHITECTURE_VIRTUAL) {

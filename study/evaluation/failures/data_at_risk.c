@@ -20,7 +20,7 @@ struct cs_data_at_risk cs_data_at_risk(struct cs_arena *arena, const struct cs_w
 {
     const struct cs_sql *sql = &search->scenario->design->sql;
     struct cs_service_target all = {
-        .data_loss = 1,
+        .losses = {{{.most = 1}}, 1},
         .databases = CS_NEW_ARRAY(search->arena, const char *, (size_t)sql->n_databases + 1)};
     for (int i = 0; i < sql->n_databases; i++) {
         if (!sql->databases[i].is_system) {

@@ -7,10 +7,12 @@
 #include "language/english/findings.h"
 #include "language/language.h"
 #include "models/actions/hazards.h"
+#include "models/cluster/placement.h"
 #include "models/cluster/years.h"
 #include "models/infrastructure/mirror.h"
 #include "models/pair/pair.h"
 #include "models/run.h"
+#include "models/sql/hosting.h"
 #include "models/world.h"
 #include "study/evaluation/failures/arrays.h"
 #include "study/evaluation/failures/node_classes.h"
@@ -19,6 +21,7 @@ constexpr int DRAWS = 1024; /* a share of 50 % is then accurate to 3 points (two
 constexpr int FEW_ROLES = 2; /* up to this many roles, shares are exact for the failed node */
 /* Usual number of placements; more only to put each role on each kind of node. */
 constexpr int USUAL = 4;
+constexpr int MOST_PEERS = 6;
 
 struct drawn {
     int8_t *owners; /* by role */
@@ -31,8 +34,9 @@ struct view {
     int kinds[CS_NODES_MAX]; /* by node: the first node that the failure treats alike */
     int struck;              /* the one failed node, if the cluster has over two; or CS_NONE */
     bool sees_arrays;        /* the failure's effect depends on which array serves */
+    bool sees_splits;        /* and on whether the roles are together */
     struct cs_placement_choice choice;
-    size_t chosen[CS_MOST_PLACEMENTS]; /* places in `drawn` */
+    struct drawn *chosen[CS_MOST_PLACEMENTS + CS_MOST_SPLIT_PLACEMENTS];
     struct view *next;
 };
 
@@ -44,6 +48,12 @@ struct cs_placements {
     int classes[CS_NODES_MAX]; /* by node: the first that is identical */
     double other_array;        /* share of the time in which the second array serves */
     struct view *views;
+    /* The groups whose places relative to each other matter, with the nodes that can take them. */
+    struct peer {
+        int group;
+        cs_nodes takers;
+    } peers[MOST_PEERS];
+    int n_peers;
 };
 
 /* ---- Drawing ---- */
@@ -104,6 +114,36 @@ static void add_swapped_pair(struct cs_placements *all, size_t times)
         .placement = cs_swapped_pair(all->arena, all->design)};
 }
 
+static bool runs_component(const struct cs_design *design, int group)
+{
+    bool runs = false;
+    for (int c = 0; !runs && c < design->n_components; c++) {
+        const int resource = design->components[c].resource;
+        runs = resource != CS_NONE && design->resources[resource].group == group;
+    }
+    return runs;
+}
+
+/* The core group holds the witness, and XProtect needs its databases. Other roles don't need each
+ * other, so the first with databases and the first without stand for the rest. */
+static void find_peers(struct cs_placements *all, const struct cs_world *w)
+{
+    const struct cs_design *design = all->design;
+    bool has_class[2] = {};
+    for (int g = 0; g < design->n_groups && all->n_peers < MOST_PEERS; g++) {
+        const bool is_core = design->groups[g].is_core;
+        const bool is_own_class = is_core || runs_component(design, g);
+        bool *has =
+            &has_class[g == cs_sql_role(design) || cs_availability_group_in(design, g) != CS_NONE];
+        if (w->groups[g].owner != CS_NONE && design->groups[g].n_resources > 0 &&
+            (is_own_class || !*has)) {
+            all->peers[all->n_peers++] = (struct peer){
+                g, is_core ? 0 : cs_placement_able(w, g, ~w->use->homes[g])};
+            *has = *has || !is_own_class;
+        }
+    }
+}
+
 struct cs_placements *cs_placements_of(struct cs_arena *arena, const struct cs_scenario *scenario)
 {
     const struct cs_design *design = scenario->design;
@@ -115,6 +155,7 @@ struct cs_placements *cs_placements_of(struct cs_arena *arena, const struct cs_s
     struct cs_world *w = cs_world_new(scratch, scenario);
     cs_hazards_use(w, scratch);
     count_owners(all, w, 0);
+    find_peers(all, w);
     for (uint32_t draw = 0; draw < DRAWS; draw++) {
         for (int g = 0; g < design->n_groups; g++) {
             w->groups[g].owner = all->drawn->owners[g];
@@ -232,9 +273,9 @@ static size_t nearest(const struct cs_placements *all, const struct view *view,
 {
     size_t best = 0;
     for (size_t i = 0; i < view->choice.count; i++) {
-        const int8_t *owners = all->drawn[view->chosen[i]].owners;
+        const int8_t *owners = view->chosen[i]->owners;
         int differ = count_struck(all, view, owners, drawn->owners) * all->design->n_groups;
-        differ += all->design->pair.present && drawn != &all->drawn[view->chosen[i]];
+        differ += all->design->pair.present && drawn != view->chosen[i];
         for (int g = 0; g < all->design->n_groups; g++) {
             differ += kind_of(view, owners[g]) != kind_of(view, drawn->owners[g]);
         }
@@ -254,12 +295,12 @@ static size_t count_news(const struct cs_placements *all, const struct view *vie
     size_t news = view->struck != CS_NONE &&
                   count_struck(all, view, drawn->owners, nullptr) <= FEW_ROLES;
     for (size_t i = 0; i < view->choice.count; i++) {
-        news &= count_struck(all, view, drawn->owners, all->drawn[view->chosen[i]].owners) > 0;
+        news &= count_struck(all, view, drawn->owners, view->chosen[i]->owners) > 0;
     }
     for (int g = 0; g < all->design->n_groups; g++) {
         size_t i = 0;
-        while (i < view->choice.count && kind_of(view, all->drawn[view->chosen[i]].owners[g]) !=
-                                             kind_of(view, drawn->owners[g])) {
+        while (i < view->choice.count &&
+               kind_of(view, view->chosen[i]->owners[g]) != kind_of(view, drawn->owners[g])) {
             i++;
         }
         news += i == view->choice.count;
@@ -290,7 +331,7 @@ static void choose(const struct cs_placements *all, struct view *view)
     struct cs_placement_choice *choice = &view->choice;
     size_t next = 0;
     do {
-        view->chosen[choice->count] = next;
+        view->chosen[choice->count] = &all->drawn[next];
         choice->list[choice->count++].placement = placement_of(all, &all->drawn[next]);
         next = choose_next(all, view);
     } while (next > 0 && choice->count < CS_MOST_PLACEMENTS);
@@ -301,12 +342,63 @@ static void choose(const struct cs_placements *all, struct view *view)
     }
 }
 
+/* Whether a chosen placement has the two groups on the same kinds of node as `owners`, and equally
+ * together or apart. */
+static bool has_pair(const struct view *view, const int8_t *owners, int a, int b)
+{
+    bool has = false;
+    for (size_t i = 0; !has && i < view->choice.count; i++) {
+        const int8_t *other = view->chosen[i]->owners;
+        has = kind_of(view, other[a]) == kind_of(view, owners[a]) &&
+              kind_of(view, other[b]) == kind_of(view, owners[b]) &&
+              (other[a] == other[b]) == (owners[a] == owners[b]);
+    }
+    return has;
+}
+
+/* Adds the placement in which only this role has left `from` for the node, if that puts it in a new
+ * relation to one of its peers. */
+static void add_split(const struct cs_placements *all, struct view *view, const struct drawn *from,
+                      int role, int node)
+{
+    int8_t *owners = CS_COPY_ARRAY(all->arena, from->owners, (size_t)all->design->n_groups);
+    owners[role] = (int8_t)node;
+    bool is_new = false;
+    for (int p = 0; p < all->n_peers; p++) {
+        is_new = is_new || !has_pair(view, owners, role, all->peers[p].group);
+    }
+    if (is_new) {
+        struct drawn *split = CS_COPY_ARRAY(all->arena, &(struct drawn){.owners = owners}, 1);
+        view->chosen[view->choice.count] = split;
+        struct cs_placement *placement = CS_COPY_ARRAY(all->arena, placement_of(all, split), 1);
+        placement->is_split = true;
+        placement->before_split = from->placement;
+        view->choice.list[view->choice.count++].placement = split->placement = placement;
+    }
+}
+
+/* A role that fails over because of its own failure stays where it lands. */
+static void add_splits(const struct cs_placements *all, struct view *view)
+{
+    const size_t count = view->choice.count;
+    for (size_t i = 0; i < count; i++) {
+        for (const struct peer *it = all->peers; it < all->peers + all->n_peers; it++) {
+            CS_EACH_NODE(n, it->takers)
+            {
+                if (view->choice.count < count + CS_MOST_SPLIT_PLACEMENTS) {
+                    add_split(all, view, view->chosen[i], it->group, n);
+                }
+            }
+        }
+    }
+}
+
 /* The mirror changes sides for other reasons than the roles do, so they count as independent. */
 static void add_other_array(const struct cs_placements *all, struct view *view)
 {
     struct cs_placement_choice *choice = &view->choice;
     for (size_t i = 0, count = choice->count; i < count; i++) {
-        struct drawn *drawn = &all->drawn[view->chosen[i]];
+        struct drawn *drawn = view->chosen[i];
         if (drawn->with_other_array == nullptr) {
             drawn->with_other_array = cs_with_other_array(all->arena, all->design,
                                                           drawn->placement);
@@ -360,8 +452,10 @@ const struct cs_placement_choice *cs_placements_for(struct cs_placements *placem
     struct view **view = &placements->views;
     bool sees_arrays = placements->other_array > 0.0 &&
                        cs_depends_on_array(placements->design, &failure->fault);
-    while (*view != nullptr && ((*view)->sees_arrays != sees_arrays || (*view)->struck != struck ||
-                                memcmp((*view)->kinds, kinds, sizeof kinds) != 0)) {
+    const bool sees_splits = !failure->planned && !placements->design->keeps_roles_together;
+    while (*view != nullptr &&
+           ((*view)->sees_arrays != sees_arrays || (*view)->sees_splits != sees_splits ||
+            (*view)->struck != struck || memcmp((*view)->kinds, kinds, sizeof kinds) != 0)) {
         view = &(*view)->next;
     }
     if (*view == nullptr) {
@@ -369,7 +463,11 @@ const struct cs_placement_choice *cs_placements_for(struct cs_placements *placem
         memcpy((*view)->kinds, kinds, sizeof kinds);
         (*view)->sees_arrays = sees_arrays;
         (*view)->struck = struck;
+        (*view)->sees_splits = sees_splits;
         choose(placements, *view);
+        if (sees_splits) {
+            add_splits(placements, *view);
+        }
         if (sees_arrays) {
             add_other_array(placements, *view);
         }

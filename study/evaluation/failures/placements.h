@@ -7,7 +7,9 @@
 #include "study/faults/catalogue.h"
 #include "study/weak_points/result.h"
 
-enum { CS_MOST_PLACEMENTS = 12 }; /* role placements per failure, for any cluster size */
+/* Role placements per failure, for any cluster size: those that failures of nodes leave, and those
+ * in which a role has then failed over alone. */
+enum { CS_MOST_PLACEMENTS = 12, CS_MOST_SPLIT_PLACEMENTS = 8 };
 
 /* The placements for one failure. The first is as designed, even if the roles never return
  * there. */
@@ -15,7 +17,7 @@ struct cs_placement_choice {
     struct cs_tried_placement {
         const struct cs_placement *placement; /* NULL: as designed */
         double share; /* of the time, including the placements it represents; the sum is 1 */
-    } list[2 * CS_MOST_PLACEMENTS]; /* with each array */
+    } list[2 * (CS_MOST_PLACEMENTS + CS_MOST_SPLIT_PLACEMENTS)]; /* with each array */
     size_t count;
 };
 

@@ -8,7 +8,7 @@ const struct cs_placement_choice *cs_screened_placements(const struct cs_weak_se
                                                          size_t failure)
 {
     /* Software fails alike wherever it runs, unless the failure names the node. */
-    static const struct cs_placement_choice designed = {{{nullptr, 1.0}}, 1};
+    static const struct cs_placement_choice designed = {{{.share = 1.0}}, 1};
     return cs_judged_type(&table->failures[failure]) == CS_AFTER_SOFTWARE &&
                    table->singles[failure].node == CS_NONE
                ? &designed

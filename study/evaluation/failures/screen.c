@@ -49,10 +49,11 @@ static void add_downtime(const struct row *row, size_t place, struct cs_tried_pl
     const struct cs_weak_search *table = row->probes.whole;
     const double destroys = cs_share_of_fate(table->scenario->design, table->singles[place].failure,
                                              CS_DATA_RESTORED);
-    add_runs(row, place, (struct cs_tried_placement){from.placement, from.share * (1.0 - destroys)},
-             CS_DATA_INTACT);
-    add_runs(row, place, (struct cs_tried_placement){from.placement, from.share * destroys},
-             CS_DATA_RESTORED);
+    struct cs_tried_placement intact = from, restored = from;
+    intact.share *= 1.0 - destroys;
+    restored.share *= destroys;
+    add_runs(row, place, intact, CS_DATA_INTACT);
+    add_runs(row, place, restored, CS_DATA_RESTORED);
 }
 
 /* ---- Limits ---- */

@@ -14,7 +14,7 @@ const struct cs_scenario *cs_with_loss_as_outage(struct cs_arena *arena,
         const struct cs_service_target *own = &design->targets[i];
         targets[i].longest_outage = cs_unstored_limit(own, CS_AFTER_OTHER);
         for (enum cs_failure_type type = CS_AFTER_OTHER + 1; type < CS_AFTER_TYPES; type++) {
-            bool differs = own->loss_after != 0 || own->edge_storage > 0;
+            bool differs = cs_has_typed_losses(&own->losses) || own->edge_storage > 0;
             targets[i].after[type] = differs ? cs_unstored_limit(own, type) : 0;
         }
     }

@@ -40,6 +40,7 @@ struct trial {
     uint32_t runs;
     uint64_t digest;       /* of the outages in the first runs */
     bool durations_matter; /* an outage ends by itself, or lasts only in some runs */
+    bool is_worst;         /* one of its first runs was worse than those of earlier placements */
     struct tally *tallies; /* by service */
 };
 
@@ -54,6 +55,7 @@ struct trying {
         size_t interrupted, lost;
     } *servers;                           /* by subject, in the present run */
     const struct cs_repair_draws **draws; /* points to NULL until the draws are needed */
+    struct cs_downtime *early; /* by service: the worst of the first STEADY_RUNS of any placement */
 };
 
 cs_time cs_end_of_replay(struct cs_arena *arena, const struct cs_weak_search *search,
@@ -161,6 +163,10 @@ static void repeat(const struct trying *t, struct trial *trial)
         }
         trial->durations_matter = trial->durations_matter ||
                                   (tally->worst.total > 0 && tally->lasting <= trial->runs);
+        if (trial->runs < STEADY_RUNS && is_worse(downtime, t->early[s], false)) {
+            t->early[s] = downtime;
+            trial->is_worst = true;
+        }
         if (trial->runs < FIRST_RUNS) {
             trial->digest = (trial->digest ^ (uint64_t)downtime.total) * FNV_PRIME + 1;
         }
@@ -496,7 +502,7 @@ static bool is_sound(const struct trying *t)
 }
 
 /* Simulates the failure in one placement. `designed` is the trial with the roles as designed, or
- * NULL to make that trial. Returns `designed` if the placement changes nothing. */
+ * NULL to make that trial. Returns `designed` if the placement changes nothing that counts. */
 static const struct trial *try_in(const struct trying *t, const struct cs_placement *placement,
                                   cs_time until, const struct trial *designed)
 {
@@ -523,6 +529,9 @@ static const struct trial *try_in(const struct trying *t, const struct cs_placem
         return trial; /* harmless; the failures of identical nodes show any race */
     }
     repeat_until(t, trial, STEADY_RUNS);
+    if (placement != nullptr && placement->is_split && !trial->is_worst) {
+        return designed;
+    }
     if (trial->durations_matter || is_race(t, trial) || any_begins_late(t, trial)) {
         repeat_until(t, trial, t->search->runs);
     }
@@ -577,7 +586,8 @@ static void add_trial(const struct trying *t, const struct trial *trial, double 
             outage->missed = true;
             outage->missed_share += share * count_misses(tally) / (double)trial->runs;
         }
-        outage->downtime_per_year = tally->mean < 0.0 || outage->downtime_per_year < 0.0
+        outage->downtime_per_year = (tally->mean < 0.0 && share > 0.0) ||
+                                            outage->downtime_per_year < 0.0
                                         ? -1.0
                                         : outage->downtime_per_year +
                                               share * t->failure->per_year * tally->mean;
@@ -622,7 +632,8 @@ struct cs_weak_outage *cs_worst_outages(struct cs_arena *arena, const struct cs_
                        failure,
                        CS_NEW_ARRAY(arena, struct cs_weak_outage, search->n_services + 1),
                        CS_NEW_ARRAY(arena, struct servers, search->n_subjects + 1),
-                       &draws};
+                       &draws,
+                       CS_NEW_ARRAY(arena, struct cs_downtime, search->n_services + 1)};
     const struct cs_placement_choice *choice = t.single->placements;
     for (size_t s = 0; s < search->n_services; s++) {
         t.outages[s].service = &search->services[s];

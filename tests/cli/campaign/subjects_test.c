@@ -96,7 +96,9 @@ Test(subjects, no_server_with_a_standby_stands_for_one_without)
 
 Test(subjects, each_limit_for_a_type_of_failure_has_its_own_verdict)
 {
-#define TYPED "@ campaign d.json --years 100 --target 'Log in=host 1m, storage 1h, network 30d'"
+#define TYPED                                                                                      \
+    "@ campaign d.json --years 100 --target 'Log in=host 1m, storage 1h, network 30d' "            \
+    "--set Cluster.KeepRolesTogether=true"
     expect_has(INIT("d.json", "") TYPED " --json >r; jq -r '.screen | .targets, .headline, "
                                         "(.limits.rows[] | .target + \": \" + .result)' r; "
                                         "jq -c '[.targets[0].limits[] | [.type, .result]]' r",

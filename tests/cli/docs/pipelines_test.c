@@ -9,7 +9,7 @@
 Test(pipelines, pass_with_the_suite_of_a_design)
 {
     expect_has(SUITE PIPELINES, 0, "== GitHub\n");
-    expect_is("cat summary.md", 0, "### PASSED: 24 test cases\n\n");
+    expect_is("cat summary.md", 0, "### PASSED: 25 test cases\n\n");
 }
 
 Test(pipelines, fail_after_a_regression)

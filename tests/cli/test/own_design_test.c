@@ -19,7 +19,8 @@ Test(own_design, gets_the_tests_that_fit_its_architecture)
          "acceptance-restart-node-n1 acceptance-restart-node-n2 "
          "acceptance-stop-cluster-service-n2 acceptance-witness-disk "
          "crash-sql-server-agent crash-sql-server database-restore design-review disk-loss "
-         "failover-limit network-heartbeat network-public node-drain node-restart planned-move "
+         "failover-limit loss-of-log network-heartbeat network-public node-drain node-restart "
+         "planned-move "
          "power-loss-n1 power-loss-n2 power-loss-other-servers repeated-crashes "
          "second-crash-sql-server-agent second-crash-sql-server witness\n"},
         {"--template failover-pair",

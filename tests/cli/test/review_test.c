@@ -115,6 +115,6 @@ Test(review_case, misses_as_much_as_the_report)
 {
     expect_status(SUITE("--template sql --target 'SQL Server=server 10m, storage 5m'") "true", 0);
     expect_is("@ test t --junit j.xml --report r.md >o; n=$(grep -c '<testcase' j.xml); "
-              "grep -c \"FAILED: 2 of $n test cases\" o; grep -c '^..2 situations ' r.md",
+              "grep -c \"FAILED: 3 of $n test cases\" o; grep -c '^..3 situations ' r.md",
               0, "1\n1\n");
 }

@@ -52,7 +52,7 @@ Test(suite_files, no_output_takes_the_place_of_an_input)
                   "@ test all --update --quiet; ln -s all/good.json l; mkdir ci; cp designs/d.json "
                   "designs/e.json; ln all/good.json md.md; echo "
                   "'{\"scenarios\":[\"../all\"],\"set\":{\"design\":\"../"
-                  "designs/e.json\"}}' >ci/s.json; echo old >old; ln old hard",
+                  "designs/e.json\"}}' >ci/s.json; echo " EARLIER " >old; ln old hard",
                   0);
     expect_status("find . -type f ! -name '.*' | sort | xargs cksum >before", 0);
     for (size_t i = 0; i < CS_LEN(rows); i++) {

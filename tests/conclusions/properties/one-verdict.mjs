@@ -8,6 +8,8 @@ import { isXProtect } from '../options.mjs';
 /** @import { Sample } from '../generator.mjs' */
 
 const FACTORS = [0.6, 0.85, 1.15, 1.6, 3]; // of the design's own figure
+const NEAR = [0.97, 1, 1, 1.02, 1.5]; // the same, for a limit that single runs can exceed
+const TYPES = ['Node', 'Host', 'Rack', 'Room', 'Site', 'Storage', 'Network', 'Software', 'Maintenance'];
 const YEAR_US = 365 * 24 * 3600e6;
 const LASTING_S = 20 * 3600; // stands for an outage until repair
 const PRINTED_MISS = /\b(?<!probably )(miss|misses|missed)\b/i;
@@ -38,7 +40,7 @@ function withNearTarget({ design, options, targets, random }, kind) {
             { Availability: Number((100 - 100 * factor * downtime / YEAR_US).toFixed(4)) });
     }
     const worst = /** @type {Json[]} */ (probe.weakPoints().verdicts).find(it => it.type === 'node');
-    const seconds = worst?.ongoing ? LASTING_S : (worst?.longest_us ?? 0) / 1e6;
+    const seconds = worst?.outage?.ongoing ? LASTING_S : (worst?.outage?.longest_us ?? 0) / 1e6;
     return withTarget('near-limit', { Node: `${Math.ceil(factor * seconds)}s` });
 }
 
@@ -130,4 +132,58 @@ function runHasOneVerdict(sample, expect) {
     expect((run.exitStatus === 1) === (test.exitStatus === 1), 'only one of run and test fails', run, test);
 }
 
-export default [greenMeansMet, designHasOneVerdict, runHasOneVerdict];
+/**
+ * The sample's design with one limit, near its longest outage after one type of failure.
+ * @param {Sample} sample
+ */
+function withTypedLimit({ design, options, targets, random }) {
+    const subject = isXProtect(options)
+        ? random.pick('subject of the typed limit', ['Log in', 'Log in', 'Recording'])
+        : `${targets[0]?.subject}`;
+    const probe = design.edited('typed-probe', content => {
+        content.Targets = { [subject]: Object.fromEntries(TYPES.map(type => [type, '1s'])) };
+    });
+    const judged = /** @type {Json[]} */ (probe.weakPoints().verdicts).filter(it => it.outage?.longest_us > 0);
+    const bounded = judged.filter(it => !it.outage.ongoing);
+    const worst = random.pick('type of failure', bounded.length > 0 ? bounded : judged);
+    const seconds = random.pick('factor of the typed limit', NEAR) * worst.outage.longest_us / 1e6;
+    const type = TYPES.find(it => it.toLowerCase() === worst.type);
+    return design.edited('typed', content => {
+        content.Targets = { [subject]: { [`${type}`]: `${Math.ceil(seconds)}s` } };
+    });
+}
+
+/** @type {Check} */
+function suiteIsGreenIfAllIsWell(sample, expect) {
+    const design = withTypedLimit(sample);
+    const { program } = design;
+    program.text(['init', 'suite', 'typed-suite', '--design', design.file]);
+    const suite = program.text(['test', 'typed-suite', '--strict']);
+    const assessment = design.screen('assess', '--quiet', ...assessOptions(sample));
+    const review = design.screen('check', '--strict');
+    const isWell = assessment.exitStatus === 0 && review.exitStatus === 0;
+    expect((suite.exitStatus === 0) === isWell,
+        isWell ? 'the suite is red, but assess and check pass' : 'the suite is green, but assess or check fails',
+        suite, assessment, review);
+}
+
+/** @type {Check} */
+function splitRolesAreJudged(sample, expect) {
+    const design = sample.design.edited('split', content => {
+        content.Targets = { 'Log in': { Network: '1h' } };
+    });
+    const { Groups: roles = [], Nodes: nodes = [] } = design.content();
+    if (!isXProtect(sample.options) || roles.length < 2) {
+        return;
+    }
+    const together = design.weakPoints();
+    const apart = design.changed([`Groups[${roles.at(-1).Name}].OwnerNode=${nodes.at(-1).Name}`]).weakPoints();
+    /** @type {(result: Json) => number} */
+    const misses = result => Math.max(.../** @type {Json[]} */ (result.verdicts).map(it => it.missedBy));
+    expect(misses(together) >= misses(apart),
+        'more failures miss a limit once a role has failed over alone', together, apart);
+}
+
+export default [
+    greenMeansMet, designHasOneVerdict, runHasOneVerdict, suiteIsGreenIfAllIsWell, splitRolesAreJudged,
+];

@@ -146,7 +146,8 @@ static void build_models(struct job *j, struct cs_changed_design *result)
     struct cs_outline before = j->before, after = j->after;
     before.virtual_recorders = after.virtual_recorders = false;
     after.own.keeps_sql_disks = !j->is_usual && before.database == CS_OUTLINE_IN_CLUSTER;
-    after.own.places_nodes &= !j->is_usual;
+    after.own.places_nodes &= !j->is_usual ||
+                              (before.n_nodes > 1 && after.n_nodes > before.n_nodes);
     before.failover_groups &= j->is_usual; /* the design's own groups are no model's */
     after.failover_groups &= j->is_usual || !j->before.failover_groups;
     const struct cs_model old = cs_model_of(edit, j->d, &before, j->is_usual);
@@ -252,7 +253,7 @@ static void extend_lists(const struct job *j, cJSON *value, const char *node)
         cs_edit_remove(entry, j->is_usual ? "Address" : "");
         cs_edit_set(j->edit, entry, "'Node':$", node);
     }
-    cs_edit_remove(entry, "Description FaultDomain NodeWeight StartsOff");
+    cs_edit_remove(entry, "Description FaultDomain NodeWeight StartsOff State");
     cs_json_append(j->edit->json, value, entry);
 }
 
@@ -506,6 +507,26 @@ static void forget_preferred_site(const struct job *j, cJSON *part)
     cs_edit_remove(part, cs_edit_is_a(site, CS_DOMAIN_SITE) ? "" : "PreferredSite");
 }
 
+/* A further place is no reason to move the machines of a design that people have placed. */
+static void keep_places(const struct job *j)
+{
+    const bool has_grown = j->before.places > 1 && j->after.places > j->before.places &&
+                           j->before.place_type == j->after.place_type;
+    for (cJSON *it = cs_edit_first(j->edit->root, "Computers"); has_grown && it != nullptr;
+         it = it->next) {
+        const char *was = cs_edit_text(cs_edit_machine(j->original, cs_edit_identity(it)),
+                                       "FaultDomain");
+        const cJSON *now = cs_edit_named(j->edit->root, "FaultDomains",
+                                         cs_edit_text(it, "FaultDomain"));
+        const enum cs_domain_type type = (enum cs_domain_type)j->after.place_type;
+        if (cs_edit_is_a(now, type) &&
+            cs_edit_is_a(cs_edit_named(j->edit->root, "FaultDomains", was), type) &&
+            !cs_mentions(cs_edit_text(it, "Purpose"), "witness")) {
+            cs_edit_set(j->edit, it, "'FaultDomain':$", was);
+        }
+    }
+}
+
 static void complete(const struct job *j)
 {
     struct cs_edit *edit = j->edit;
@@ -523,9 +544,12 @@ static void complete(const struct job *j)
     }
     cs_edit_mend(edit, (struct cs_mending){j->original, j->new_model, !changes_places(j)});
     if (!j->is_usual) {
+        keep_places(j);
         copy_name_servers(j);
         if (j->before.failover_groups) {
             cs_edit_fit_groups(edit, j->original, j->after.failover_groups);
+        } else if (j->after.failover_groups) {
+            cs_edit_prefer_other_place(edit);
         }
         const cJSON *place = cs_edit_first(j->new_model, "FaultDomains");
         place = j->after.own.container != nullptr ? place->next : place;

@@ -4,18 +4,12 @@
 #include <string.h>
 
 #include "models/design/protection.h"
+#include "scenarios/src/check/versions.h"
 #include "scenarios/src/edit/outline/outline.h"
 #include "scenarios/src/edit/parts.h"
 #include "scenarios/src/edit/placement.h"
 #include "scenarios/src/reader/save.h"
 #include "scenarios/src/reader/settings.h"
-
-/* A version of SQL Server that runs on the version of Windows Server. */
-static const char *const sql_versions[CS_WINDOWS] = {
-    [CS_WIN_2008_R2] = "2012", [CS_WIN_2012] = "2014", [CS_WIN_2012_R2] = "2014",
-    [CS_WIN_2016] = "2016",    [CS_WIN_2019] = "2019", [CS_WIN_2022] = "2022",
-    [CS_WIN_2025] = "2025",
-};
 
 /* The guide's, or else the newest whose components are all simulated (X11). */
 const char *cs_outline_xprotect_version(const struct cs_outline *outline)
@@ -41,7 +35,11 @@ static void set_capacities(const struct cs_outline *outline, struct cs_edit *edi
 
 const char *cs_outline_sql_version(const struct cs_outline *outline)
 {
-    return outline->sql_version != nullptr ? outline->sql_version : sql_versions[outline->windows];
+    const char *xprotect = outline->roles == CS_OUTLINE_XPROTECT
+                               ? cs_outline_xprotect_version(outline)
+                               : nullptr;
+    return outline->sql_version != nullptr ? outline->sql_version
+                                           : cs_usual_sql(outline->windows, xprotect)->name;
 }
 
 /* ---- Addresses ---- */

@@ -439,6 +439,11 @@ static const char *take_edge_storage(struct cs_arena *arena, struct cs_outline *
     if (awaits_table(outline)) {
         return nullptr;
     }
+    const int number = (int)strspn(answer, "0123456789., ");
+    if (number > 0 && strcmp(answer + number, "M") == 0) {
+        return cs_arena_printf(arena, "\"%s\" can be read in two ways. Use %.*smin or %.*sMB",
+                               answer, number, answer, number, answer);
+    }
     outline->edge_storage = strcmp(answer, "none") == 0 ? nullptr
                                                         : cs_arena_printf(arena, "%s", answer);
     return outline->edge_storage == nullptr ? nullptr
@@ -497,6 +502,10 @@ static const char *take_xprotect_version(struct cs_arena *arena, struct cs_outli
             arena, "found \"%s\", expected a year and a release, such as \"2025 R2\"", answer);
     }
     outline->xprotect_version = cs_arena_printf(arena, "%d R%d", year, number);
+    while (!outline->states_windows &&
+           cs_months_after_xprotect(&cs_windows_releases[outline->windows], answer) > 0) {
+        outline->windows--;
+    }
     return outline->roles == CS_OUTLINE_XPROTECT
                ? nullptr
                : "the design has no XProtect: choose --template xprotect";
@@ -505,7 +514,11 @@ static const char *take_xprotect_version(struct cs_arena *arena, struct cs_outli
 static const char *take_sql_version(struct cs_arena *arena, struct cs_outline *outline,
                                     const char *answer)
 {
-    static const char *const versions[] = {"2012", "2014", "2016", "2017", "2019", "2022", "2025"};
+    const struct cs_release *offered = cs_sql_releases + 1; /* 2008 has no availability groups */
+    const char *versions[CS_SQL_RELEASES - 1];
+    for (size_t k = 0; k < CS_LEN(versions); k++) {
+        versions[k] = offered[k].name;
+    }
     int i = 0;
     const char *wrong = cs_outline_choose(arena, versions, CS_LEN(versions), answer, &i);
     if (wrong != nullptr) {
@@ -514,12 +527,12 @@ static const char *take_sql_version(struct cs_arena *arena, struct cs_outline *o
     if (outline->roles == CS_OUTLINE_GENERIC) {
         return "generic has no SQL Server: choose --template sql or xprotect";
     }
-    const struct cs_windows_range runs_on = cs_windows_for_sql(
-        (int)strtol(versions[i], nullptr, 10));
-    if (!outline->states_windows && outline->windows > (int)runs_on.newest) {
-        outline->windows = (int)runs_on.newest;
+    const struct cs_release runs_on = offered[i];
+    if (!outline->states_windows && !cs_runs_on(&runs_on, outline->windows)) {
+        outline->windows = outline->windows > (int)runs_on.newest ? (int)runs_on.newest
+                                                                  : (int)runs_on.oldest;
     }
-    if (outline->windows < (int)runs_on.oldest || outline->windows > (int)runs_on.newest) {
+    if (!cs_runs_on(&runs_on, outline->windows)) {
         return cs_arena_printf(arena,
                                "SQL Server %s runs on Windows Server %s to %s: choose another "
                                "version, or change --windows",

@@ -19,9 +19,10 @@ static int64_t read_amount(struct cs_reader *reader, const cJSON *item,
     const bool is_rate = wanted == CS_RATE;
     const char *example = is_rate ? "a data rate such as \"4 Mbit/s\"" : "a size such as \"12 TB\"";
     int64_t value = 0;
-    const enum cs_capacity_kind kind = cJSON_IsNumber(item) && item->valuedouble > 0
-                                           ? CS_BARE_NUMBER
-                                           : cs_capacity_read(cs_value_at(reader, item), &value);
+    enum cs_capacity_kind kind = cJSON_IsNumber(item) && item->valuedouble > 0
+                                     ? CS_BARE_NUMBER
+                                     : cs_capacity_read(cs_value_at(reader, item), &value);
+    kind = is_rate && kind == CS_BITS ? CS_RATE : kind; /* people say "4 Mbit" for a bit rate */
     const char *found = cs_found_text(reader, item);
     if (kind == CS_BARE_NUMBER) {
         cs_error(reader, item, "%s has no unit. Use %s.", found, example);

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "models/placeholder.h"
+#include "scenarios/src/reader/design/state.h"
 #include "scenarios/src/reader/settings.h"
 #include "scenarios/src/reader/windows_names.h"
 
@@ -161,8 +162,9 @@ static void read_cluster_name(struct cs_design_reader *d)
 /* Of a design without a cluster, "Cluster" can hold properties, as after --set. */
 static void read_cluster_members(struct cs_design_reader *d)
 {
-    static const char *const own[] = {"Name",    "Domain",        "WindowsServer",  "Validated",
-                                      "Address", "PreferredSite", CS_ASSUMED_MEMBER};
+    static const char *const own[] = {
+        "Name",    "Domain",        "WindowsServer",     "Validated",
+        "Address", "PreferredSite", "KeepRolesTogether", CS_ASSUMED_MEMBER};
     struct cs_design *design = d->design;
     size_t count = 0;
     const char *const *allowed = cs_allowed_names(d->reader->arena, own, CS_LEN(own),
@@ -173,6 +175,8 @@ static void read_cluster_members(struct cs_design_reader *d)
     }
     cs_read_text_member(d->reader, d->cluster, "Domain", &design->domain);
     cs_check_flag(d->reader, d->cluster, "Validated");
+    cs_check_flag(d->reader, d->cluster, "KeepRolesTogether");
+    design->keeps_roles_together = cJSON_IsTrue(cs_json_member(d->cluster, "KeepRolesTogether"));
     cs_check_assumed_marks(d->reader, d->cluster, (const char *const[]){"WindowsServer"}, 1);
     cs_check_addresses(d->reader, d->cluster, own + 4, 1);
     if (!design->lacks_cluster || cs_json_member(d->cluster, "WindowsServer") != nullptr) {
@@ -240,15 +244,15 @@ static void read_full_name(struct cs_design_reader *d, const cJSON *item, struct
 static void read_node(struct cs_design_reader *d, const cJSON *item, struct cs_node *node)
 {
     static const char *const own[] = {
-        "Name",        "StartsOff", "WindowsServer", "LocalAdministrator",
-        "FaultDomain", "Edition",   "Hardware",      "CPU",
-        "RAM",         "Domain",    "FullDomainName"};
+        "Name",        "StartsOff",     "State",    "WindowsServer", "LocalAdministrator",
+        "FaultDomain", "Edition",       "Hardware", "CPU",           "RAM",
+        "Domain",      "FullDomainName"};
     struct cs_reader *reader = d->reader;
     size_t count = 0;
     const char *const *allowed = cs_allowed_names(reader->arena, own, CS_LEN(own), CS_SCOPE_NODE,
                                                   &count);
     cs_check_members(reader, item, "a node", allowed, count);
-    cs_check_texts(reader, item, own + 5, CS_LEN(own) - 5);
+    cs_check_texts(reader, item, own + 6, CS_LEN(own) - 6);
     cs_check_windows(reader, item);
     cs_check_flag(reader, item, "LocalAdministrator");
     cs_read_settings(reader, item, CS_SCOPE_NODE, d->design->windows, node->props, node->timings);
@@ -257,6 +261,10 @@ static void read_node(struct cs_design_reader *d, const cJSON *item, struct cs_n
     if (starts_off != nullptr && !cs_read_bool(reader, starts_off, &node->starts_off)) {
         node->starts_off = false;
     }
+    static const char *const states[] = {
+        [CS_FOUND_UP] = "Up", [CS_FOUND_DOWN] = "Down", [CS_FOUND_PAUSED] = "Paused"};
+    node->found = (enum cs_found_state)cs_read_found_state(reader, item, states, CS_LEN(states));
+    node->starts_off |= reader->is_as_found && node->found == CS_FOUND_DOWN;
     if (node->name != nullptr && !cs_check_host_name(reader, item, "Name", node->name)) {
         d->nodes.incomplete = true;
     }
@@ -457,6 +465,8 @@ struct cs_design *cs_design_from_json(struct cs_reader *reader, const cJSON *roo
     cs_design_read_failures(reader, root, d.design);
     cs_design_read_targets(reader, root, d.design);
     cs_design_warn_of_unused(&d);
+    d.design->is_witness_found_failed &= d.design->witness != CS_NONE;
+    cs_design_warn_of_state(reader, root, d.design);
     cs_design_read_costs(reader, root, d.design);
     cs_design_read_wishes(reader, root, d.design);
     return d.design;

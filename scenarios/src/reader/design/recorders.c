@@ -350,6 +350,20 @@ static void count_cameras(struct cs_design_reader *d)
     }
 }
 
+static void check_edition(struct cs_design_reader *d, const cJSON *item)
+{
+    struct cs_xprotect *xprotect = &d->design->xprotect;
+    xprotect->lacks_standbys = xprotect->product != nullptr &&
+                               !cs_mentions(xprotect->product, "Corporate") &&
+                               !cs_mentions(xprotect->product, "Expert");
+    if (xprotect->lacks_standbys && xprotect->n_standbys > 0 && d->reader->review == nullptr) {
+        cs_warn(d->reader, cs_json_member(item, "Product"),
+                "%s has no failover recording servers, so none takes over. Choose XProtect Expert "
+                "or Corporate.",
+                xprotect->product);
+    }
+}
+
 void cs_design_read_recorders(struct cs_design_reader *d, const cJSON *xprotect)
 {
     struct cs_design *design = d->design;
@@ -370,5 +384,6 @@ void cs_design_read_recorders(struct cs_design_reader *d, const cJSON *xprotect)
     }
     count_cameras(d);
     cs_standbys_resolve(d->reader->arena, design);
+    check_edition(d, xprotect);
     cs_design_read_capacity(d, xprotect);
 }

@@ -4,6 +4,7 @@
 
 #include "models/sql/hosting.h"
 #include "scenarios/src/reader/design/design_reader.h"
+#include "scenarios/src/reader/design/state.h"
 #include "scenarios/src/reader/settings.h"
 
 bool cs_is_listed_group(const cJSON *root, const char *resource)
@@ -64,8 +65,9 @@ static bool read_mode(struct cs_reader *reader, const cJSON *item, const char *k
 /* False if its node is not known. */
 static bool read_replica(struct cs_design_reader *d, const cJSON *item, struct cs_replica *replica)
 {
-    static const char *const own[] = {"Node", "AvailabilityMode", "FailoverMode", "HasLogins",
-                                      "SuspendedFor"};
+    static const char *const own[] = {"Node",      "AvailabilityMode", "FailoverMode",
+                                      "HasLogins", "SuspendedFor",     "State"};
+    static const char *const states[] = {"Resumed", "Suspended"};
     static const char *const commits[] = {"SYNCHRONOUS_COMMIT", "ASYNCHRONOUS_COMMIT"};
     static const char *const failovers[] = {"AUTOMATIC", "MANUAL"};
     struct cs_reader *reader = d->reader;
@@ -89,6 +91,12 @@ static bool read_replica(struct cs_design_reader *d, const cJSON *item, struct c
     if (suspended != nullptr &&
         !cs_read_duration(reader, suspended, 0, 3650 * CS_DAY, &replica->suspended_for)) {
         replica->suspended_for = 0;
+    }
+    replica->is_found_suspended = cs_read_found_state(reader, item, states, CS_LEN(states)) > 0;
+    if (replica->is_found_suspended && !reader->is_as_found) {
+        replica->suspended_for = 0;
+    } else if (replica->is_found_suspended && replica->suspended_for == 0) {
+        replica->suspended_for = CS_SECOND;
     }
     const cJSON *node = cs_json_member(item, "Node");
     if (node == nullptr) {

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "scenarios/src/reader/design/design_reader.h"
+#include "scenarios/src/reader/design/state.h"
 #include "scenarios/src/reader/expression.h"
 #include "scenarios/src/reader/settings.h"
 #include "scenarios/src/reader/windows_names.h"
@@ -630,8 +631,9 @@ static bool read_quorum_type(struct cs_design_reader *d, const cJSON *quorum,
 
 void cs_design_read_quorum(struct cs_design_reader *d, const cJSON *root)
 {
-    static const char *const allowed[] = {"QuorumType", "QuorumResource", "Disk",
-                                          "Network",    "SharePath",      "FaultDomain"};
+    static const char *const allowed[] = {"QuorumType", "QuorumResource", "Disk", "Network",
+                                          "SharePath",  "FaultDomain",    "State"};
+    static const char *const states[] = {"Online", "Failed"};
     const char *names[CS_QUORUM_TYPES];
     for (size_t i = 0; i < CS_QUORUM_TYPES; i++) {
         names[i] = cs_quorum_type_name((enum cs_quorum_type)i);
@@ -650,6 +652,8 @@ void cs_design_read_quorum(struct cs_design_reader *d, const cJSON *root)
         return;
     }
     cs_check_members(d->reader, quorum, "the quorum", allowed, CS_LEN(allowed));
+    d->design->is_witness_found_failed = cs_read_found_state(d->reader, quorum, states,
+                                                             CS_LEN(states)) > 0;
     const cJSON *type = cs_json_member(quorum, "QuorumType");
     size_t choice = 0;
     if (type == nullptr) {

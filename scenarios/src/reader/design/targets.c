@@ -36,8 +36,7 @@ void cs_client_names_init(struct cs_name_index *names, struct cs_arena *arena,
     cs_name_index_init(names, arena, "client", list, n);
 }
 
-/* A name without its punctuation and capital letters: "Log-in" is "Log in". The arena's. */
-static const char *folded(struct cs_arena *arena, const char *name, size_t length)
+const char *cs_folded_name(struct cs_arena *arena, const char *name, size_t length)
 {
     char *text = cs_arena_text(arena, name, length);
     size_t n = 0;
@@ -66,7 +65,8 @@ static bool is_same_folded(struct reading *reading, const char *key, const char 
                            size_t length)
 {
     struct cs_arena *arena = reading->reader->arena;
-    return strcmp(folded(arena, key, strlen(key)), folded(arena, name, length)) == 0;
+    return strcmp(cs_folded_name(arena, key, strlen(key)), cs_folded_name(arena, name, length)) ==
+           0;
 }
 
 /* "REC1" of "Recording, Recording Server REC1"; NULL: it is no such name. */
@@ -178,14 +178,62 @@ static void drop_general_limits(struct cs_service_target *own)
     }
 }
 
+/* Adds a limit, and takes its types of failure from the earlier ones. */
+static void add_loss(struct cs_loss_limits *losses, struct cs_loss_limit limit)
+{
+    const struct cs_loss_limits earlier = *losses;
+    *losses = (struct cs_loss_limits){};
+    for (int i = 0; i < earlier.count; i++) {
+        struct cs_loss_limit it = earlier.list[i];
+        const bool stays = it.after == 0 ? limit.after != 0 : (it.after & ~limit.after) != 0;
+        it.after &= ~limit.after;
+        if (stays) {
+            losses->list[losses->count++] = it;
+        }
+    }
+    losses->list[losses->count++] = limit;
+}
+
+/* Returns whether the target has limits for lost data that apply. */
+static bool set_losses(struct cs_service_target *own, const struct cs_service_target *target,
+                       bool is_for_one)
+{
+    if (target->losses.count == 0 || (own->has_own_losses && !is_for_one)) {
+        return false;
+    }
+    if (is_for_one && !own->has_own_losses) {
+        own->losses = (struct cs_loss_limits){};
+        own->has_own_losses = true;
+    }
+    for (int i = 0; i < target->losses.count; i++) {
+        add_loss(&own->losses, target->losses.list[i]);
+    }
+    return true;
+}
+
+static void set_uptimes(struct cs_service_target *own, const struct cs_service_target *target,
+                        bool is_for_one)
+{
+    if (cs_highest_uptime(target) == 0 || (own->has_own_uptimes && !is_for_one)) {
+        return;
+    }
+    for (int period = 0; period < CS_PERIODS; period++) {
+        if (target->uptimes[period].ppm > 0 || (is_for_one && !own->has_own_uptimes)) {
+            own->uptimes[period] = target->uptimes[period];
+        }
+    }
+    own->has_own_uptimes = is_for_one;
+}
+
 /* Later targets for the same subject replace earlier ones, each member apart: those of a scenario
  * stand after those of its design. A target for all recording servers yields to that for one. */
 static void set_target(struct reading *reading, const cJSON *item, const char *type,
                        const char *name, const struct cs_service_target *target)
 {
     struct cs_service_target *own = target_of(reading, type, name);
-    if (target->data_loss > 0 && own->n_databases == 0 && own->unstored == nullptr) {
-        cs_error_at_key(reading->reader, cs_json_member(item, "DataLoss"),
+    if (target->losses.count > 0 && own->n_databases == 0 && own->unstored == nullptr) {
+        const cJSON *limit = cs_json_member(item, "DataLoss");
+        cs_error_at_key(reading->reader, limit != nullptr ? limit : item,
                         "%s stores no data. Remove \"DataLoss\", or set it for a service that "
                         "stores data, such as \"Recording\" or \"Configuration\".",
                         cs_quoted(reading->reader, name));
@@ -194,16 +242,13 @@ static void set_target(struct reading *reading, const cJSON *item, const char *t
                             is_named(reading, item->string, name);
     own->is_singled_out |= is_for_one;
     const bool yields = own->is_singled_out && !is_for_one;
-    const bool sets_loss = replace(&own->data_loss, target->data_loss, yields);
+    const bool sets_loss = set_losses(own, target, is_for_one);
     const bool sets_outage = replace(&own->longest_outage, target->longest_outage, yields);
-    const bool sets_share = replace(&own->availability, target->availability, yields);
-    accept(&own->accepted.data_loss, target->accepted.data_loss, sets_loss, yields);
-    accept(&own->accepted.availability, target->accepted.availability, sets_share, yields);
-    own->rule = sets_share ? target->rule : own->rule;
-    own->loss_after = sets_loss ? target->loss_after : own->loss_after;
-    own->loss_after_wire = own->loss_after == 0
+    set_uptimes(own, target, is_for_one);
+    own->loss_after_wire = own->losses.count != 1 || own->losses.list->after == 0
                                ? nullptr
-                               : cs_failure_types_wire(reading->reader->arena, own->loss_after);
+                               : cs_failure_types_wire(reading->reader->arena,
+                                                       own->losses.list->after);
     bool sets[CS_AFTER_TYPES];
     for (int i = 0; i < CS_AFTER_TYPES; i++) {
         sets[i] = i == CS_AFTER_OTHER ? sets_outage
@@ -246,9 +291,10 @@ static const char *nearest_service(struct reading *reading, const char *key)
     }
     const char **plain = CS_NEW_ARRAY(reading->reader->arena, const char *, count + 1);
     for (size_t i = 0; i < n; i++) {
-        plain[i] = folded(reading->reader->arena, names[i], strlen(names[i]));
+        plain[i] = cs_folded_name(reading->reader->arena, names[i], strlen(names[i]));
     }
-    const char *found = cs_nearest(folded(reading->reader->arena, key, strlen(key)), plain, n);
+    const char *found = cs_nearest(cs_folded_name(reading->reader->arena, key, strlen(key)), plain,
+                                   n);
     const char *nearest = nullptr;
     for (size_t i = 0; i < n; i++) {
         nearest = plain[i] == found ? names[i] : nearest;
@@ -296,9 +342,8 @@ static void fill_gaps(struct cs_service_target *own, const struct cs_service_tar
         }
     }
     (void)replace(&own->longest_outage, role->longest_outage, true);
-    if (replace(&own->availability, role->availability, true)) {
-        own->rule = role->rule;
-        own->accepted.availability = role->accepted.availability;
+    for (int period = 0; cs_highest_uptime(&given) == 0 && period < CS_PERIODS; period++) {
+        own->uptimes[period] = role->uptimes[period];
     }
 }
 
@@ -369,24 +414,38 @@ static int64_t share_of(struct cs_reader *reader, const cJSON *item)
     return good ? cs_number_times(&percent, PER_PERCENT) : -1;
 }
 
+/* The period that these words after a percentage name; CS_PERIODS: none. */
+static enum cs_period_kind period_named(struct cs_arena *arena, const char *rest)
+{
+    const char *words = cs_folded_name(arena, rest, strlen(rest));
+    enum cs_period_kind period = *rest == '\0' ? CS_LONG_RUN : CS_PER_YEAR;
+    while (period > CS_LONG_RUN && period < CS_PERIODS &&
+           strcmp(words, cs_arena_printf(arena, "per%s", cs_period_name(period))) != 0 &&
+           strcmp(words, cs_arena_printf(arena, "%sly", cs_period_name(period))) != 0) {
+        period++;
+    }
+    return period;
+}
+
+enum cs_period_kind cs_period_in(struct cs_arena *arena, const char *availability)
+{
+    const char *rest = after_percentage(availability, &(struct cs_decimal){});
+    return rest == nullptr ? CS_LONG_RUN : period_named(arena, rest);
+}
+
 /* The period after a valid percentage, as in "99.9% per quarter". */
 static bool read_period(struct cs_reader *reader, const cJSON *item, struct cs_period_rule *rule)
 {
-    struct cs_decimal percent;
-    const char *rest = after_percentage(cs_value_at(reader, item), &percent);
-    if (*rest == '\0') {
-        return true;
+    const char *rest = after_percentage(cs_value_at(reader, item), &(struct cs_decimal){});
+    const enum cs_period_kind period = period_named(reader->arena, rest);
+    if (period == CS_PERIODS) {
+        cs_error(reader, item,
+                 "%s is no period. Use \"per month\", \"per quarter\" or \"per year\".",
+                 cs_quoted(reader, rest));
+        return false;
     }
-    const char *words = folded(reader->arena, rest, strlen(rest));
-    for (enum cs_period_kind period = CS_PER_YEAR; period < CS_PERIODS; period++) {
-        if (strcmp(words, cs_arena_printf(reader->arena, "per%s", cs_period_name(period))) == 0) {
-            *rule = (struct cs_period_rule){period, CS_USUAL_TOLERATED_PPM};
-            return true;
-        }
-    }
-    cs_error(reader, item, "%s is no period. Use \"per month\", \"per quarter\" or \"per year\".",
-             cs_quoted(reader, rest));
-    return false;
+    *rule = (struct cs_period_rule){period, period == CS_LONG_RUN ? 0 : CS_USUAL_TOLERATED_PPM};
+    return true;
 }
 
 static bool read_missed_periods(struct cs_reader *reader, const cJSON *item,
@@ -424,11 +483,10 @@ static const char *as_percent(struct cs_reader *reader, const char *text)
 }
 
 /* 99.9, "99.9%" or "99.9% per quarter". */
-static bool read_availability(struct cs_reader *reader, const cJSON *item,
-                              struct cs_service_target *target)
+static bool read_availability(struct cs_reader *reader, const cJSON *item, struct cs_uptime *uptime)
 {
     constexpr int PER_PERCENT = 10000;
-    int64_t *share = &target->availability;
+    int64_t *share = &uptime->ppm;
     bool is_number = cJSON_IsNumber(item) && item->valuedouble >= CS_TARGET_SHARE_LEAST &&
                      item->valuedouble <= CS_TARGET_SHARE_MOST;
     *share = is_number ? (int64_t)(item->valuedouble * PER_PERCENT + 0.5) : share_of(reader, item);
@@ -444,7 +502,7 @@ static bool read_availability(struct cs_reader *reader, const cJSON *item,
                 "%s is read as %s %%, but can also mean %s %%. Write \"%s%%\" or \"%s%%\".", found,
                 found, percent, found, percent);
     }
-    return is_number || read_period(reader, item, &target->rule);
+    return is_number || read_period(reader, item, &uptime->rule);
 }
 
 /* Whether a percentage may have been meant: "99.95", or the number. */
@@ -477,16 +535,24 @@ const char *const cs_target_members[CS_TARGET_MEMBERS] = {
     "Software",      "Rack",          "Room",         "Site",         "Maintenance",
     "DataLoss",      "DataLossAfter", "Availability", "MissedPeriods"};
 
+/* What one object of a target gives: any limits for outages, and one of each other kind. */
+struct given {
+    struct cs_service_target *target;
+    struct cs_uptime uptime;
+    struct cs_loss_limit loss;
+};
+
 /* Where the value of a member goes; NULL for one that is no time. */
-static cs_time *limit_of(struct cs_service_target *target, const char *member)
+static cs_time *limit_of(struct given *given, const char *member)
 {
+    struct cs_service_target *target = given->target;
     for (int type = 0; type < CS_AFTER_TYPES; type++) {
         if (cs_same_text(member, cs_failure_types[type].member)) {
             return &target->after[type];
         }
     }
     return strcmp(member, "LongestOutage") == 0 ? &target->longest_outage
-           : strcmp(member, "DataLoss") == 0    ? &target->data_loss
+           : strcmp(member, "DataLoss") == 0    ? &given->loss.most
                                                 : nullptr;
 }
 
@@ -516,41 +582,40 @@ static bool read_loss_after(struct cs_reader *reader, const cJSON *item, const c
 }
 
 static bool read_member(struct cs_reader *reader, const cJSON *item, const char *key,
-                        struct cs_service_target *target)
+                        struct given *given)
 {
     const cJSON *member = cs_json_member(item, key);
-    cs_time *limit = limit_of(target, key);
+    cs_time *limit = limit_of(given, key);
     return limit != nullptr                   ? read_limit(reader, member, limit)
-           : strcmp(key, "Availability") == 0 ? read_availability(reader, member, target)
+           : strcmp(key, "Availability") == 0 ? read_availability(reader, member, &given->uptime)
            : strcmp(key, "MissedPeriods") == 0
-               ? read_missed_periods(reader, member, &target->rule)
-               : read_loss_after(reader, item, member, &target->loss_after);
+               ? read_missed_periods(reader, member, &given->uptime.rule)
+               : read_loss_after(reader, item, member, &given->loss.after);
 }
 
 /* Where the reason goes for which a miss of the member's limit is accepted. NULL: the target has no
  * such limit. */
-static const char **reason_of(struct cs_service_target *target, const char *member)
+static const char **reason_of(struct given *given, const char *member)
 {
+    struct cs_service_target *target = given->target;
     for (enum cs_failure_type type = 0; type < CS_AFTER_TYPES; type++) {
         const char *own = type == CS_AFTER_OTHER ? "LongestOutage" : cs_failure_types[type].member;
         if (strcmp(member, own) == 0 && cs_outage_limit(target, type) > 0) {
             return &target->accepted.outage[type];
         }
     }
-    return strcmp(member, "DataLoss") == 0 && target->data_loss > 0 ? &target->accepted.data_loss
-           : strcmp(member, "Availability") == 0 && target->availability > 0
-               ? &target->accepted.availability
-               : nullptr;
+    return strcmp(member, "DataLoss") == 0 && given->loss.most > 0        ? &given->loss.accepted
+           : strcmp(member, "Availability") == 0 && given->uptime.ppm > 0 ? &given->uptime.accepted
+                                                                          : nullptr;
 }
 
-static bool read_accepted(struct cs_reader *reader, const cJSON *object,
-                          struct cs_service_target *target)
+static bool read_accepted(struct cs_reader *reader, const cJSON *object, struct given *given)
 {
     bool good = cs_is_object(reader, object, "types of failure with a reason for each") &&
                 cs_check_members(reader, object, "\"Accepted\"", cs_target_members,
                                  CS_TARGET_MEMBERS);
     for (const cJSON *item = good ? object->child : nullptr; item != nullptr; item = item->next) {
-        const char **reason = reason_of(target, item->string);
+        const char **reason = reason_of(given, item->string);
         if (reason == nullptr) {
             cs_error_at_key(reader, item, "The target has no limit for %s. Remove this entry.",
                             cs_quoted(reader, item->string));
@@ -591,218 +656,81 @@ static void set_accepted_apart(const struct cs_design *design, struct cs_service
     }
 }
 
+/* The members of a target, or with `is_further` of an element of its list "Also". */
+static bool read_members(struct cs_reader *reader, const cJSON *item, bool is_further,
+                         struct given *given)
+{
+    const char *allowed[CS_TARGET_MEMBERS + 2] = {[CS_TARGET_MEMBERS] = "Accepted", "Also"};
+    memcpy(allowed, cs_target_members, sizeof cs_target_members);
+    const size_t first = is_further ? CS_AFTER_TYPES : 0, count = CS_LEN(allowed) - is_further;
+    bool good = cs_check_members(reader, item, is_further ? "a further limit" : "a target",
+                                 allowed + first, count - first);
+    bool any = !is_further && cs_json_member(item, "Also") != nullptr;
+    for (size_t i = first; i < CS_TARGET_MEMBERS; i++) {
+        if (cs_json_member(item, cs_target_members[i]) != nullptr) {
+            any = true;
+            good = read_member(reader, item, cs_target_members[i], given) && good;
+        }
+    }
+    if (!any && good && is_further) {
+        cs_missing(reader, item, "Availability", "a further availability, \"99.5%% per month\"");
+    } else if (!any && good) {
+        cs_missing(reader, item, "LongestOutage", "the longest outage that is acceptable, \"5m\"");
+    }
+    const cJSON *accepted = cs_json_member(item, "Accepted");
+    return any && good && (accepted == nullptr || read_accepted(reader, accepted, given));
+}
+
+/* Moves the availability and the limit for lost data into the target, unless it has them. */
+static bool keep_limits(struct cs_reader *reader, const cJSON *item, const struct given *given)
+{
+    struct cs_service_target *target = given->target;
+    struct cs_uptime *uptime = &target->uptimes[given->uptime.rule.period];
+    bool is_twice = given->uptime.ppm > 0 && uptime->ppm > 0;
+    for (int i = 0; given->loss.most > 0 && i < target->losses.count; i++) {
+        const unsigned after = target->losses.list[i].after;
+        is_twice |= after == given->loss.after || (after & given->loss.after) != 0;
+    }
+    if (is_twice) {
+        cs_error(reader, item,
+                 "The target already has a limit for the same period or type of failure. Remove "
+                 "one of them.");
+        return false;
+    }
+    *uptime = given->uptime.ppm > 0 ? given->uptime : *uptime;
+    if (given->loss.most > 0) {
+        add_loss(&target->losses, given->loss);
+    }
+    return true;
+}
+
 static bool read_target(struct cs_reader *reader, const cJSON *item,
                         struct cs_service_target *target)
 {
+    struct given given = {.target = target};
     if (share_of(reader, item) > 0) { /* "99.9%" */
-        return read_availability(reader, item, target);
+        return read_availability(reader, item, &given.uptime) && keep_limits(reader, item, &given);
     }
     if (!cJSON_IsObject(item)) { /* "5m" alone is the usual target */
         return read_limit(reader, item, &target->longest_outage);
     }
-    const char *allowed[CS_TARGET_MEMBERS + 1] = {[CS_TARGET_MEMBERS] = "Accepted"};
-    memcpy(allowed, cs_target_members, sizeof cs_target_members);
-    bool good = cs_check_members(reader, item, "a target", allowed, CS_LEN(allowed));
-    bool any = false;
-    for (size_t i = 0; i < CS_TARGET_MEMBERS; i++) {
-        if (cs_json_member(item, cs_target_members[i]) != nullptr) {
-            any = true;
-            good = read_member(reader, item, cs_target_members[i], target) && good;
-        }
+    bool good = read_members(reader, item, false, &given) && keep_limits(reader, item, &given);
+    const cJSON *also = cs_json_member(item, "Also");
+    if (also == nullptr || !cs_is_list(reader, also, "further limits")) {
+        return good && also == nullptr;
     }
-    if (!any && good) {
-        cs_missing(reader, item, "LongestOutage", "the longest outage that is acceptable, \"5m\"");
+    for (const cJSON *it = also->child; it != nullptr; it = it->next) {
+        given = (struct given){.target = target};
+        good = cs_is_object(reader, it, "a further limit") &&
+               read_members(reader, it, true, &given) && keep_limits(reader, it, &given) && good;
     }
-    const cJSON *accepted = cs_json_member(item, "Accepted");
-    return any && good && (accepted == nullptr || read_accepted(reader, accepted, target));
+    return good;
 }
 
 const char *cs_target_member_of(const char *text)
 {
     struct cs_decimal percent;
     return after_percentage(text, &percent) != nullptr ? "Availability" : "LongestOutage";
-}
-
-void cs_target_open(struct cs_reader *reader, struct cs_place place, cJSON *targets,
-                    const char *name)
-{
-    const cJSON *target = cs_json_member(targets, name);
-    if (cJSON_IsString(target)) {
-        const char *member = cs_target_member_of(target->valuestring);
-        cJSON *limit = cs_json_copy(reader->json, target);
-        cJSON *object = cs_json_object(reader->json, place);
-        cs_json_put(reader->json, targets, name, place, object);
-        cs_json_put(reader->json, object, member, place, limit);
-    }
-}
-
-/* The member that a word before a limit stands for, however it is spelled; else the word, which the
- * reader then refuses with the nearest one. */
-static const char *member_of(struct cs_arena *arena, const char *word)
-{
-    const char *wanted = folded(arena, word, strlen(word));
-    for (size_t i = 0; i < CS_TARGET_MEMBERS; i++) {
-        const char *member = cs_target_members[i];
-        if (strcmp(folded(arena, member, strlen(member)), wanted) == 0) {
-            return member;
-        }
-    }
-    return strcmp(wanted, "server") == 0 ? cs_failure_types[CS_AFTER_NODE].member : word;
-}
-
-static const char *trimmed(struct cs_arena *arena, const char *text, size_t length)
-{
-    while (length > 0 && *text == ' ') {
-        text++;
-        length--;
-    }
-    while (length > 0 && text[length - 1] == ' ') {
-        length--;
-    }
-    return cs_arena_text(arena, text, length);
-}
-
-/* The length of the first of several targets, "Log in=5m; Recording=99.9%". A semicolon before the
- * equals sign belongs to the name. */
-static size_t first_target(const char *text)
-{
-    size_t name = strcspn(text, "=");
-    size_t length = name + strcspn(text + name, ";");
-    const char *rest = text + length + strspn(text + length, "; ");
-    return *rest == '\0' || strchr(rest, '=') != nullptr ? length : strlen(text);
-}
-
-/* The length of a limit, up to the comma that ends it: one between digits belongs to a number. */
-static size_t limit_length(const char *text)
-{
-    size_t length = strcspn(text, ",");
-    while (text[length] == ',' && length > 0 && text[length - 1] >= '0' &&
-           text[length - 1] <= '9' && text[length + 1] >= '0' && text[length + 1] <= '9') {
-        length += 1 + strcspn(text + length + 1, ",");
-    }
-    return length;
-}
-
-/* The members for the types in "a server or storage failure"; returns their number. */
-static size_t types_in(struct cs_arena *arena, const char *text, const char **members)
-{
-    static const char *const fillers[] = {"a", "an", "any", "or", "and", "failure", "failures", ""};
-    size_t count = 0;
-    for (const char *at = text; *at != '\0'; at += strspn(at, " ")) {
-        size_t length = strcspn(at, " ");
-        bool is_filler = false;
-        for (size_t i = 0; i < CS_LEN(fillers); i++) {
-            is_filler = is_filler || strcmp(folded(arena, at, length), fillers[i]) == 0;
-        }
-        if (!is_filler) {
-            members[count++] = member_of(arena, cs_arena_text(arena, at, length));
-        }
-        at += length;
-    }
-    return count;
-}
-
-/* Adds a limit, which may end in "after a server failure". Returns how many parts that are. */
-static size_t add_part(struct cs_arena *arena, struct cs_target_part part, const char *after,
-                       struct cs_target_part *parts)
-{
-    const char **types = CS_NEW_ARRAY(arena, const char *, strlen(after) + 1);
-    size_t count = types_in(arena, after, types);
-    parts[0] = part;
-    if (count > 0 && strcmp(part.member, "LongestOutage") == 0) {
-        for (size_t i = 0; i < count; i++) {
-            parts[i] = (struct cs_target_part){part.service, types[i], part.limit};
-        }
-        return count;
-    }
-    const char *list = count == 0 ? nullptr : types[0];
-    for (size_t i = 1; i < count; i++) {
-        list = cs_arena_printf(arena, "%s,%s", list, types[i]);
-    }
-    if (list != nullptr) {
-        parts[1] = (struct cs_target_part){part.service, "DataLossAfter", list};
-    }
-    return list != nullptr ? 2 : 1;
-}
-
-static size_t parts_of_one(struct cs_arena *arena, const char *text, struct cs_target_part *parts)
-{
-    static const char after[] = " after ";
-    size_t name = strcspn(text, "=");
-    size_t count = 0;
-    for (const char *at = text + name; *at != '\0'; at += limit_length(at)) {
-        at++; /* the equals sign, or a comma */
-        const char *whole = trimmed(arena, at, limit_length(at));
-        const char *types = strstr(whole, after);
-        const char *limit = types == nullptr ? whole
-                                             : trimmed(arena, whole, (size_t)(types - whole));
-        size_t word = strcspn(limit, "0123456789");
-        const char *blank = word > 0 && limit[word] != '\0' && limit[word - 1] == ' '
-                                ? limit + word - 1
-                                : strrchr(limit, ' ');
-        bool is_share = strchr(limit, '%') != nullptr;
-        struct cs_target_part part = {trimmed(arena, text, name),
-                                      is_share ? "Availability" : "LongestOutage", limit};
-        if (blank != nullptr && (limit[0] < '0' || limit[0] > '9')) { /* "storage 1h" */
-            part.member = member_of(arena, trimmed(arena, limit, (size_t)(blank - limit)));
-            part.limit = blank + 1;
-        }
-        count += add_part(arena, part, types == nullptr ? "" : types + strlen(after),
-                          parts + count);
-    }
-    return count;
-}
-
-size_t cs_target_parts(struct cs_arena *arena, const char *text, struct cs_target_part *parts)
-{
-    size_t count = 0;
-    while (*text != '\0') {
-        size_t length = first_target(text);
-        count += parts_of_one(arena, cs_arena_text(arena, text, length), parts + count);
-        text += length + strspn(text + length, "; ");
-    }
-    return count;
-}
-
-const char *cs_target_parts_clash(struct cs_arena *arena, const struct cs_target_part *parts,
-                                  size_t count)
-{
-    struct cs_map *seen = cs_map_new(arena, 0);
-    for (size_t i = 0; i < count; i++) {
-        const struct cs_target_part *it = &parts[i];
-        const char *key = cs_arena_printf(
-            arena, "%s %s", folded(arena, it->service, strlen(it->service)), it->member);
-        const int64_t earlier = cs_map_find(seen, key, -1);
-        if (earlier >= 0) {
-            return cs_arena_printf(arena,
-                                   "%s has two values for %s, \"%s\" and \"%s\": give only one",
-                                   it->service, it->member, parts[earlier].limit, it->limit);
-        }
-        cs_map_put(seen, key, (int64_t)i);
-    }
-    return nullptr;
-}
-
-size_t cs_target_changes(struct cs_arena *arena, const char *text, const char **changes)
-{
-    struct cs_target_part *parts = CS_NEW_ARRAY(arena, struct cs_target_part, strlen(text) + 1);
-    size_t n_parts = cs_target_parts(arena, text, parts);
-    size_t count = 0;
-    for (size_t i = 0; i < n_parts; i++) {
-        bool is_list = strcmp(parts[i].member, "DataLossAfter") == 0;
-        changes[count++] = cs_arena_printf(arena, "Targets[%s].%s=%s%s%s", parts[i].service,
-                                           parts[i].member, is_list ? "[" : "", parts[i].limit,
-                                           is_list ? "]" : "");
-        if (strcmp(parts[i].member, "DataLoss") == 0) { /* for all failures, unless types follow */
-            changes[count++] = cs_arena_printf(arena, "Targets[%s].DataLossAfter=null",
-                                               parts[i].service);
-        } else if (strcmp(parts[i].member, "Availability") == 0 &&
-                   cs_percent_read(parts[i].limit, &(struct cs_decimal){})) {
-            changes[count++] = cs_arena_printf(arena, "Targets[%s].MissedPeriods=null",
-                                               parts[i].service);
-        }
-    }
-    return count;
 }
 
 void cs_design_read_targets(struct cs_reader *reader, const cJSON *root, struct cs_design *design)

@@ -22,24 +22,10 @@ void cs_target_find_data(struct cs_arena *arena, const struct cs_design *design,
 /* The member that a target given as a text stands for: "Availability" for "99.9%". */
 const char *cs_target_member_of(const char *text);
 
-/* If the target of this name is a text, makes it an object, so that it can take further limits. */
-void cs_target_open(struct cs_reader *reader, struct cs_place place, cJSON *targets,
-                    const char *name);
+/* The period of an availability such as "99.9% per quarter"; CS_PERIODS if its words name none. */
+enum cs_period_kind cs_period_in(struct cs_arena *arena, const char *availability);
 
-/* A limit of a target: "Log in", "Storage", "1h". That of "DataLossAfter" is "Node,Storage". */
-struct cs_target_part {
-    const char *service, *member, *limit;
-};
-
-/* What "Log in=5m, storage 1h, 99.9%; Recording=0s" stands for; how many limits that are. `parts`
- * has room for as many as the text has characters. */
-size_t cs_target_parts(struct cs_arena *arena, const char *text, struct cs_target_part *parts);
-
-/* Why these limits can't be given together, without a full stop; NULL if they can. */
-const char *cs_target_parts_clash(struct cs_arena *arena, const struct cs_target_part *parts,
-                                  size_t count);
-
-/* The limits of the text as changes, as for --set. `changes` has the same room. */
-size_t cs_target_changes(struct cs_arena *arena, const char *text, const char **changes);
+/* A name without its punctuation and capital letters: "Log-in" is "Log in". The arena's. */
+const char *cs_folded_name(struct cs_arena *arena, const char *name, size_t length);
 
 #endif
