@@ -65,7 +65,8 @@ struct cs_load_options cs_load_options_of(const struct cs_args *args)
     /* A run is about its own first day, so that it stays reproducible. */
     const bool is_run = strcmp(args->command->name, "run") == 0;
     options.is_as_found = is_run && !cs_args_has(args, "repaired");
-    options.today = is_run ? nullptr : cs_review_date(args);
+    options.warns_as_of = cs_review_date(args);
+    options.today = is_run ? nullptr : options.warns_as_of;
     options.sets = changes;
     options.set_places = places;
     options.rules = cs_rule_ids(args->arena, &options.n_rules);

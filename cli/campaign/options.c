@@ -141,12 +141,16 @@ static void note_errors(struct cs_arena *arena, const struct cs_source *source,
     if (found == nullptr || found->of[CS_SEVERITY_ERROR] == 0) {
         return;
     }
+    scenario->n_errors = 0;
     const char **errors = CS_NEW_ARRAY(arena, const char *, found->of[CS_SEVERITY_ERROR]);
     for (size_t i = 0; i < found->of[CS_SEVERITY_ERROR]; i++) { /* the first of all findings */
-        errors[i] = found->sorted[i]->found;
+        const struct cs_finding *it = found->sorted[i];
+        /* The years are those of the repaired cluster. */
+        if (it->check < CS_K_STATE_NODE || it->check > CS_K_STATE_REPLICA) {
+            errors[scenario->n_errors++] = it->found;
+        }
     }
     scenario->errors = errors;
-    scenario->n_errors = (int)found->of[CS_SEVERITY_ERROR];
     scenario->review_command = say_check(arena, cs_source_path(source), cs_source_options(source));
 }
 

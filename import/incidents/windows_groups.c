@@ -197,7 +197,8 @@ static void take_request(struct pass *pass, const struct cs_log_line *line)
     for (size_t i = first; i < pass->grouped.count && i < first + MOST_COMPARED &&
                            cs_is_within(line, grouped_at(pass, i), CS_NOTICED);
          i++) {
-        if (is_written_by(pass, line, grouped_at(pass, i)->node)) {
+        if (is_written_by(pass, line, grouped_at(pass, i)->node) ||
+            is_written_by(pass, line, cs_node_meant(grouped_at(pass, i)))) {
             *owner_of(pass, line) = *owner_of(pass, grouped_at(pass, i));
             return;
         }

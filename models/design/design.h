@@ -449,7 +449,7 @@ struct cs_service_target {
     cs_time after[CS_AFTER_TYPES]; /* the same after such a failure; 0: see cs_outage_limit */
     struct cs_loss_limits losses;
     const char *loss_after_wire; /* the types that an only such limit names, as in traces; NULL */
-    bool has_own_losses, has_own_uptimes; /* as `own_limits` */
+    unsigned own_losses, own_uptimes; /* as `own_limits`, by type of failure and by period */
     cs_time edge_storage;        /* of the cameras, if it is the recording of a server; else 0 */
     bool survives_site;          /* the cameras keep their power in a site failure */
     const char **databases;      /* that keep its data: "database/Surveillance" */

@@ -7,9 +7,10 @@
 #include "outcome/index.h"
 #include "outcome/lookup.h"
 #include "outcome/partial.h"
+#include "outcome/pool.h"
 #include "reports/story/replicas.h"
 
-enum { MOST_CAVEATS = 6, ROLE_CLUSTER_AND_CLIENT = 3 };
+enum { MOST_CAVEATS = 7, ROLE_CLUSTER_AND_CLIENT = 3 };
 
 /* The list must have room. `record` may be NULL. */
 static void add_caveat(const struct cs_story *story, struct cs_notices *notices,
@@ -241,11 +242,55 @@ static void add_absent_nodes(const struct cs_story *story, struct cs_notices *fo
     }
 }
 
+/* Whether the machine or place is in that place, by the trace's links. */
+static bool lies_in(const struct cs_story *story, const char *part, const char *place)
+{
+    constexpr int LEVELS = 4; /* host, rack, room and site */
+    for (int level = 0; level < LEVELS && part != nullptr && !cs_same_text(part, place); level++) {
+        const struct cs_records links = cs_records_about(story, CS_KIND_LINK, part);
+        part = nullptr;
+        for (size_t i = 0; part == nullptr && i < links.count; i++) {
+            part = cs_same_text(links.list[i]->what, "in") ? links.list[i]->object : nullptr;
+        }
+    }
+    return cs_same_text(part, place);
+}
+
+/* A place that fails in a run only loses power, but a design's limit also covers its destruction.
+ */
+static void add_spared_recordings(const struct cs_story *story, struct cs_notices *found)
+{
+    const struct cs_records faults = cs_records_of(story, CS_KIND_FAULT);
+    const struct cs_records limits = cs_records_of(story, CS_KIND_EXPECT);
+    for (size_t i = 0; i < faults.count * limits.count; i++) {
+        const struct cs_record *fault = faults.list[i / limits.count],
+                               *limit = limits.list[i % limits.count];
+        if (!cs_is_verb(fault->what, CS_V_FAIL_DOMAIN) || !cs_same_text(limit->to, "footage")) {
+            continue;
+        }
+        const struct cs_told *place = cs_story_entity(story, fault->subject);
+        const char *recorder = cs_story_container(story, limit->subject);
+        if (place == nullptr || recorder == nullptr || cs_same_text(place->type, "host") ||
+            cs_story_set(story, recorder, "SecondCopy", 0) != nullptr) {
+            continue;
+        }
+        const char *server = cs_machine_name_of(story, recorder);
+        if (lies_in(story, cs_arena_printf(story->arena, "computer/%s", server), fault->subject)) {
+            add_caveat(story, found, CS_NOTICE_ASSUMED,
+                       CS_FILLED(story->arena, story->language, CS_T_CAVEAT_SPARED,
+                                 {"place", cs_story_name(fault->subject)}, {"name", server}),
+                       fault);
+            return;
+        }
+    }
+}
+
 struct cs_notices *cs_caveats_find(const struct cs_story *story, const struct cs_outages *outages)
 {
     struct cs_notices *found = CS_NEW(story->arena, struct cs_notices);
     found->list = CS_NEW_ARRAY(story->arena, struct cs_notice, MOST_CAVEATS);
     add_absent_nodes(story, found);
+    add_spared_recordings(story, found);
     add_camera_network(story, outages, found);
     add_camera_link(story, outages, found);
     add_retry_period(story, outages, found);

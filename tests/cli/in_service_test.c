@@ -32,11 +32,12 @@ Test(in_service, an_expiry_is_judged_on_the_date_of_the_review)
     expect_status("@ check d.json --strict --date 2027-01-10" EXPIRES("2028-01-11"), 0);
     expect_has("SOURCE_DATE_EPOCH=1900000000 @ check d.json" EXPIRES("2028-01-11") WIDE, 1,
                "as of 2030-03-17");
-    expect_is("@ run d.json --runs 1 --fault 'PowerLoss N1'" EXPIRES(
-                  "2028-01-11") " >a; "
-                                "SOURCE_DATE_EPOCH=1900000000 @ run d.json --runs 1 --fault "
-                                "'PowerLoss N1'" EXPIRES("2028-01-11") " | cmp - a && echo same",
-              0, "same\n");
+#define RUN "@ run d.json --runs 1 --fault 'PowerLoss N1'" EXPIRES("2028-01-11") WIDE
+    expect_is(RUN " --trace a >o; SOURCE_DATE_EPOCH=1900000000 " RUN
+                  " --trace b >o 2>&1; cmp a b && "
+                  "grep -c 'certificate on N2 has expired' o",
+              0, "1\n");
+#undef RUN
 }
 
 Test(in_service, a_suite_turns_red_when_a_certificate_expires)
@@ -61,7 +62,8 @@ Test(in_service, an_imported_design_keeps_the_state_of_its_export)
     expect_has("@ check d.json", 1, "Node NODE1 is down");
     expect_has(LOSE_NODE2, 1, "without NODE1");
     expect_status(LOSE_NODE2 " --repaired", 0);
-    expect_has("@ campaign d.json --years 5 2>&1" WIDE, 0, "for the repaired cluster");
+    expect_lacks("@ campaign d.json --years 5 2>&1" WIDE, 0, "for the repaired cluster",
+                 "affect this result");
     expect_has(EXPORT(".Nodes[0].State = 2"), 0, "cannot fail over now: NODE1 is paused");
     expect_status(LOSE_NODE2, 1);
     expect_has(EXPORT("(.Resources[] | select(.Name | test(\"Witness|Quorum\"))).State = 4"), 0,

@@ -58,6 +58,27 @@ Test(limits_kept, availability_is_judged_for_each_period)
 #undef YEARS
 }
 
+Test(limits_kept, a_limit_for_one_server_replaces_only_its_like)
+{
+#define GENERAL " --target 'Recording=data loss 0s after a storage failure'"
+#define LOSE    "@ run a.json --runs 1 --fault 'FailVideoStorage Recording Server REC1'"
+    expect_status(INIT "--recording-servers 2", 0);
+    expect_status(LOSE GENERAL " --target 'Recording on REC1=data loss 5m after a server failure'",
+                  1);
+    expect_status(LOSE " --target 'Recording on REC1=data loss 5m after a server failure'" GENERAL,
+                  1);
+    expect_status(
+        "@ run a.json --runs 1 --until 1h --fault 'PowerLoss REC1' --fault 'PowerOn REC1 after 5m' "
+        "--target 'Recording on REC1=data loss 30m' "
+        "--target 'Recording=data loss 1m after a server failure'",
+        0);
+    expect_status("@ campaign a.json --years 50 --target 'Recording=99.9999% per year' --target "
+                  "'Recording on REC1=80% per month' --target 'Recording on REC2=80% per month'",
+                  1);
+#undef GENERAL
+#undef LOSE
+}
+
 Test(limits_kept, a_lone_availability_stays_beside_a_new_limit)
 {
     expect_is(INIT ">o; jq '.Targets = {\"Log in\": \"99.9%\"}' a.json >b.json; "

@@ -198,7 +198,8 @@ static const char *say_headline(const struct cs_document *words,
                             : cs_limit_in(service, first->kind)->worst;
     return CS_SAID(
         words, headline_of(first), {"name", cs_service_label(words, service->subject)},
-        {"span", cs_service_downtime(words, service)}, {"target", cs_say_target(arena, target)},
+        {"span", cs_service_downtime(words, service)},
+        {"target", cs_say_availability(arena, target->availability, target->rule)},
         {"figure", say_figure(words, service)},
         {"limit", cs_say_span(arena, (double)cs_limit_of(service, first->kind))},
         {"failure", say_type(first->kind)}, {"worst", worst == nullptr ? "" : worst},

@@ -46,6 +46,7 @@ static void begin(struct load *load, struct cs_arena *arena, const struct cs_loa
                                       .rules = options->rules,
                                       .n_rules = options->n_rules,
                                       .review = options->review,
+                                      .warns_as_of = options->warns_as_of,
                                       .is_as_found = options->is_as_found};
     size_t count = options->n_sets + request->changes.count;
     load->sets = CS_NEW_ARRAY(arena, struct cs_override, count + 1);

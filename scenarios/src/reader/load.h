@@ -18,6 +18,7 @@ struct cs_load_options {
     bool regular;             /* read regular files only, so that a pipe cannot block */
     bool closed;              /* open no other file: the scenario must contain its design */
     bool is_as_found;         /* start from each "State" of the design, and not repaired */
+    const char *warns_as_of; /* a date: warn of what has expired by then, but not in the run */
     const char *today;        /* the date of a review, such as "2027-01-10"; NULL: 2026-01-01 */
     struct cs_review *review; /* also review the design (scenarios/src/check/check.h); NULL: no */
 };

@@ -15,6 +15,7 @@ struct cs_reader {
     const char *const *rules; /* ids that an expectation may name; NULL: any */
     size_t n_rules;
     struct cs_review *review; /* takes the objections; NULL: they are mistakes */
+    const char *warns_as_of;  /* as in struct cs_load_options */
     bool is_as_found;         /* as in struct cs_load_options */
     bool has_unknown;         /* a member of the design that may be a list with its name misspelt */
 };

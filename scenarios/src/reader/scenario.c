@@ -201,6 +201,7 @@ struct cs_scenario *cs_scenario_from_json(struct cs_reader *reader, const cJSON 
     cs_scenario_read_actions(&s, root);
     cs_scenario_read_expectations(&s, root);
     cs_scenario_expect_targets(&s);
+    cs_scenario_warn_of_expiry(reader, root, s.scenario);
     if (reader->is_as_found) {
         cs_scenario_start_as_found(reader->arena, s.scenario);
     }

@@ -1,5 +1,8 @@
 #include "scenarios/src/reader/design/state.h"
+#include "scenarios/src/reader/dates.h"
+
 #include "models/actions/hazards.h"
+#include <stdlib.h>
 
 size_t cs_read_found_state(struct cs_reader *reader, const cJSON *item, const char *const *names,
                            size_t count)
@@ -91,4 +94,34 @@ void cs_scenario_start_as_found(struct cs_arena *arena, struct cs_scenario *scen
     scenario->actions = all;
     scenario->n_actions = (int)(next - all);
     scenario->n_found_actions = scenario->n_actions - own;
+}
+
+void cs_scenario_warn_of_expiry(struct cs_reader *reader, const cJSON *root,
+                                const struct cs_scenario *scenario)
+{
+    const struct cs_design *design = scenario->design;
+    const char *date = reader->warns_as_of;
+    if (date == nullptr || reader->review != nullptr ||
+        cs_json_member(root, "startsOn") != nullptr) {
+        return;
+    }
+    char *rest = nullptr;
+    const long year = strtol(date, &rest, 10), month = strtol(rest + 1, &rest, 10);
+    const long day = strtol(rest + 1, nullptr, 10);
+    const bool is_date = month >= 1 && month <= 12 && day >= 1 && day <= 31;
+    const cs_time now = is_date ? cs_date((int)year, (int)month, 1) + (day - 1) * CS_DAY : 0;
+    const int certificates = design->xprotect.certificates == nullptr ? 0 : design->n_nodes;
+    for (int i = 0; i < design->n_accounts + certificates; i++) {
+        const int node = i - design->n_accounts;
+        const cs_time expires = node < 0 ? design->accounts[i].expires
+                                         : design->xprotect.certificates[node].expires;
+        if (expires > scenario->starts_on + scenario->starts_at && expires <= now) {
+            cs_warn(reader, root,
+                    "The %s %s has expired, but these results are for a day on which it was valid. "
+                    "Renew it, or see its effect with --set startsOn=%s.",
+                    node < 0 ? "password of" : "certificate on",
+                    node < 0 ? design->accounts[i].name : design->nodes[node].name, date);
+            return;
+        }
+    }
 }

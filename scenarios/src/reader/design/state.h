@@ -20,4 +20,8 @@ void cs_design_warn_of_state(struct cs_reader *reader, const cJSON *root,
 /* Adds the actions that pause nodes and fail the witness when the run begins. */
 void cs_scenario_start_as_found(struct cs_arena *arena, struct cs_scenario *scenario);
 
+/* Warns if a password or certificate has expired by now, but not when the scenario begins. */
+void cs_scenario_warn_of_expiry(struct cs_reader *reader, const cJSON *root,
+                                const struct cs_scenario *scenario);
+
 #endif

@@ -198,31 +198,37 @@ static void add_loss(struct cs_loss_limits *losses, struct cs_loss_limit limit)
 static bool set_losses(struct cs_service_target *own, const struct cs_service_target *target,
                        bool is_for_one)
 {
-    if (target->losses.count == 0 || (own->has_own_losses && !is_for_one)) {
-        return false;
-    }
-    if (is_for_one && !own->has_own_losses) {
-        own->losses = (struct cs_loss_limits){};
-        own->has_own_losses = true;
-    }
+    constexpr unsigned UNTYPED = 1U << CS_AFTER_OTHER;
+    bool applies = false;
     for (int i = 0; i < target->losses.count; i++) {
-        add_loss(&own->losses, target->losses.list[i]);
+        struct cs_loss_limit it = target->losses.list[i];
+        const unsigned types = it.after == 0 ? UNTYPED : it.after;
+        if (is_for_one && it.after == 0) { /* it also covers the types that others name */
+            add_loss(&own->losses, (struct cs_loss_limit){.after = ~own->own_losses});
+            own->losses.count--;
+        } else if (!is_for_one) {
+            if ((own->own_losses & UNTYPED) != 0 || (types & ~own->own_losses) == 0) {
+                continue;
+            }
+            it.after &= ~own->own_losses;
+        }
+        own->own_losses |= is_for_one ? types : 0;
+        add_loss(&own->losses, it);
+        applies = true;
     }
-    return true;
+    return applies;
 }
 
 static void set_uptimes(struct cs_service_target *own, const struct cs_service_target *target,
                         bool is_for_one)
 {
-    if (cs_highest_uptime(target) == 0 || (own->has_own_uptimes && !is_for_one)) {
-        return;
-    }
     for (int period = 0; period < CS_PERIODS; period++) {
-        if (target->uptimes[period].ppm > 0 || (is_for_one && !own->has_own_uptimes)) {
+        if (target->uptimes[period].ppm > 0 &&
+            (is_for_one || (own->own_uptimes >> period & 1) == 0)) {
             own->uptimes[period] = target->uptimes[period];
+            own->own_uptimes |= is_for_one ? 1U << period : 0;
         }
     }
-    own->has_own_uptimes = is_for_one;
 }
 
 /* Later targets for the same subject replace earlier ones, each member apart: those of a scenario
