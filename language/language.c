@@ -154,7 +154,7 @@ static void put_filling(struct cs_text *out, char mark, const char *filling)
 /* The first of `stops` in `text` that is not inside a hole. */
 static const char *outside_holes(const char *text, const char *stops)
 {
-    for (int depth = 0; depth > 0 || strchr(stops, *text) == nullptr; text++) {
+    for (int depth = 0; depth > 0 || *text == '\0' || strchr(stops, *text) == nullptr; text++) {
         CS_ASSERT(*text != '\0');
         depth += (*text == '{') - (*text == '}');
     }

@@ -10,7 +10,7 @@ selects() { # "NAME…" PATH…
     [ "$found" = "$1" ] || { echo "${*:2}: selects \"$found\", expected \"$1\""; bad=1; }
 }
 
-selects "cli formats reports" language/english/lead.def
+selects "browsers cli conclusions formats reports" language/english/lead.def
 selects "browsers cli formats reports" reports/assessment/json.c
 selects "conclusions determinism mutations slow" models/run.c oracle/oracle.c
 selects "" .editorconfig

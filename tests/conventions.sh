@@ -22,6 +22,7 @@ mapfile -t all < <(sources '*.c' '*.h' '*.def' '*.json' '*.sh' '*.cmake' '*.md'
     find docs -type f -name '*.md')
 
 forbid "a line of more than 100 columns" '^.{101,}' "${code[@]}"
+forbid "a disabled test" '^Test[(].*[.]disabled' "${code[@]}"
 forbid "a tab" $'\t' "${code[@]}"
 forbid "blanks at the end of a line" '[ ]+$' "${code[@]}"
 # The brackets keep these lines from finding themselves.

@@ -66,8 +66,8 @@ struct cs_draft_network {
     const struct cs_export_row *row;
     const char *name;
     int role;
-    uint32_t address, mask; /* mask 0: no subnet is known */
-    uint64_t nodes;
+    uint32_t address, mask;             /* mask 0: no subnet is known */
+    uint64_t nodes, failed;             /* with an interface; whose interface was not up */
     uint32_t addresses[CS_DRAFT_NODES]; /* 0: unknown */
     uint32_t routed_to;
     uint32_t iscsi_target; /* 0: none */

@@ -136,20 +136,17 @@ static void read_interfaces(struct cs_draft *draft)
         const struct cs_export_row *row = &table->rows[i];
         int node = cs_export_place(draft->node_places, cs_export_text(row, "Node"));
         int place = cs_export_place(draft->network_places, cs_export_text(row, "Network"));
-        if (node >= 0 && place >= 0 &&
-            (cs_export_is(row, "State", "Failed", 1) ||
-             cs_export_is(row, "State", "Unreachable", 2))) {
-            cs_draft_note(draft, CS_IMPORT_ATTENTION, CS_DRAFT_ESSENTIAL,
-                          "The [interface|interfaces] of {} had failed or [was|were] unreachable "
-                          "at the export. In the design, [it works|they work].",
-                          cs_arena_printf(draft->arena, "%s on %s", draft->nodes[node].name,
-                                          draft->networks[place].name));
-        }
         if (node < 0 || place < 0 || (draft->networks[place].nodes >> node & 1) != 0) {
             continue;
         }
         struct cs_draft_network *network = &draft->networks[place];
         network->nodes |= (uint64_t)1 << node;
+        /* The interfaces of a node that is down say nothing. */
+        const bool is_out = cs_export_is(row, "State", "Unavailable", 0) ||
+                            cs_export_is(row, "State", "Failed", 1) ||
+                            cs_export_is(row, "State", "Unreachable", 2);
+        network->failed |=
+            (uint64_t)(is_out && !cs_export_is(draft->nodes[node].row, "State", "Down", 1)) << node;
         network->addresses[node] = cs_draft_take_address(
             draft, place, cs_draft_address(cs_export_text(row, "Address")));
         connected |= network->role == ROLE_NONE ? 0 : (uint64_t)1 << node;
@@ -301,6 +298,7 @@ static void put_interfaces(struct cs_draft *draft, struct cs_text *out,
         gateway = gateway != 0 ? gateway : listed_address(draft, adapter, "DefaultIPGateway", 0);
         cs_json_begin(out, nullptr, "{");
         cs_json_text(out, "Node", draft->nodes[n].name);
+        cs_draft_put_text(out, "State", (network->failed >> n & 1) != 0 ? "Failed" : nullptr);
         cs_draft_put_address(draft, out, "Address", network->addresses[n]);
         cs_draft_put_address(draft, out, "PrimaryDNS",
                              listed_address(draft, adapter, "DNSServerSearchOrder", 0));

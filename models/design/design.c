@@ -528,6 +528,9 @@ bool cs_is_bare_cluster(const struct cs_design *design)
 bool cs_is_degraded(const struct cs_design *design)
 {
     bool is = design->is_witness_found_failed;
+    for (int i = 0; i < design->n_networks; i++) {
+        is = is || design->networks[i].found_failed != 0;
+    }
     for (int n = 0; n < design->n_nodes; n++) {
         is = is || design->nodes[n].found != CS_FOUND_UP;
     }

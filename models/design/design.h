@@ -328,6 +328,7 @@ struct cs_network {
     const char *address, *mask; /* NULL when not given */
     bool has_gateway;           /* an outside reference tells which interface is at fault */
     cs_nodes nodes;             /* that have an interface on it */
+    cs_nodes found_failed;      /* those whose interface has the "State" Failed */
     const char *addresses[CS_NODES_MAX]; /* by node; NULL when not given */
     uint32_t routed_to; /* mask of networks on other subnets whose interfaces it reaches */
 };

@@ -64,6 +64,8 @@ Test(in_service, an_imported_design_keeps_the_state_of_its_export)
     expect_status(LOSE_NODE2 " --repaired", 0);
     expect_lacks("@ campaign d.json --years 5 2>&1" WIDE, 0, "for the repaired cluster",
                  "affect this result");
+    expect_has(EXPORT(".Interfaces[0].State = 1"), 0, "cannot fail over now: NODE1 is cut off");
+    expect_status(LOSE_NODE2, 1);
     expect_has(EXPORT(".Nodes[0].State = 2"), 0, "cannot fail over now: NODE1 is paused");
     expect_status(LOSE_NODE2, 1);
     expect_has(EXPORT("(.Resources[] | select(.Name | test(\"Witness|Quorum\"))).State = 4"), 0,

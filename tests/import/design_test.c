@@ -193,12 +193,10 @@ Test(imported_design, faults_at_the_export_and_a_local_sql_server_come_first)
     cs_export_xprotect(&made);
     cs_export_set(&made, "Resources", "Vote", "{'State':4}");
     cs_export_set(&made, "Networks", "Beat", "{'State':1}");
-    cs_export_add(&made, "Interfaces", "{'Node':'WEST','Network':'LAN','State':'Failed'}");
     service("WEST", "MSSQLSERVER", "SQL Server", "Auto");
     healthy();
     cr_expect(made.design->is_witness_found_failed);
     HAS(attention(), "Network Beat was down");
-    HAS(attention(), "WEST on LAN");
     HAS(attention(), "MSSQLSERVER on WEST");
 }
 

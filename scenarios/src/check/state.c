@@ -26,6 +26,15 @@ void cs_check_state(struct cs_checking *c)
                    cs_place_of(c->nodes[n], "State"), "Node %s is %s", node->name,
                    node->found == CS_FOUND_DOWN ? "down" : "paused");
     }
+    for (const struct cs_network *it = design->networks; it < design->networks + design->n_networks;
+         it++) {
+        for (int n = 0; n < design->n_nodes; n++) {
+            CS_FIND_IF((it->found_failed >> n & 1) != 0, c, CS_K_STATE_INTERFACE,
+                       cs_place_of(c->root, "Networks"),
+                       "The interface of %s on network %s has failed", design->nodes[n].name,
+                       it->name);
+        }
+    }
     if (design->witness != CS_NONE) {
         CS_FIND_IF(design->is_witness_found_failed, c, CS_K_STATE_WITNESS,
                    cs_place_of(cs_json_member(c->root, "Quorum"), "State"),

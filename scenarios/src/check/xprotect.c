@@ -231,6 +231,12 @@ static void check_certificate(struct cs_checking *c, int node)
     CS_FIND_IF(is_not(item, "ThumbprintSet"), c, CS_K_XP_CERTIFICATE_THUMBPRINT,
                cs_place_of(item, "ThumbprintSet"),
                "The certificate thumbprint is not set on node %s", name);
+}
+
+/* Whoever gives a certificate's date relies on it, whatever DataProtection says. */
+static void check_expiry(struct cs_checking *c, const cJSON *item)
+{
+    const char *name = cs_text_of(item, "Node");
     const char *expires = cs_text_of(item, "Expires");
     const enum cs_expiry expiry = cs_expiry_of(c, expires);
     const cJSON *place = cs_place_of(item, "Expires");
@@ -259,6 +265,11 @@ static void check_protection(struct cs_checking *c)
     for (int n = 0; certificate && n < c->design->n_nodes; n++) {
         if ((owners >> n & 1) != 0) {
             check_certificate(c, n);
+        }
+    }
+    for (const cJSON *it = cs_first(c->xprotect, "Certificates"); it != nullptr; it = it->next) {
+        if (!is_not(it, "Installed")) {
+            check_expiry(c, it);
         }
     }
 }

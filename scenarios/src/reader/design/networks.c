@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "scenarios/src/reader/design/design_reader.h"
+#include "scenarios/src/reader/design/state.h"
 #include "scenarios/src/reader/settings.h"
 #include "sim/base/spelling.h"
 
@@ -156,15 +157,16 @@ static void ignore_interface(struct cs_design_reader *d, const cJSON *item,
 static void read_interface(struct cs_design_reader *d, const cJSON *item,
                            struct cs_network *network)
 {
-    static const char *const allowed[] = {"Node",    "Address",    "AddressMask",
-                                          "Gateway", "PrimaryDNS", "SecondaryDNS"};
+    static const char *const allowed[] = {"Node",       "Address",      "AddressMask", "Gateway",
+                                          "PrimaryDNS", "SecondaryDNS", "State"};
+    static const char *const states[] = {"Up", "Failed"};
     struct cs_reader *reader = d->reader;
     int node = CS_NONE;
     if (!cs_is_object(reader, item, "an interface")) {
         return;
     }
     cs_check_members(reader, item, "an interface", allowed, CS_LEN(allowed));
-    cs_check_addresses(reader, item, allowed + 3, CS_LEN(allowed) - 3);
+    cs_check_addresses(reader, item, allowed + 3, 3);
     uint32_t mask = 0;
     if (!read_prefix_length(cs_text_at(cs_json_member(item, "AddressMask")), &mask)) {
         cs_check_addresses(reader, item, allowed + 2, 1);
@@ -182,6 +184,8 @@ static void read_interface(struct cs_design_reader *d, const cJSON *item,
         return;
     }
     network->nodes |= (cs_nodes)1 << node;
+    network->found_failed |= (cs_nodes)cs_read_found_state(reader, item, states, CS_LEN(states))
+                             << node;
     const cJSON *address = cs_json_member(item, "Address");
     uint32_t number = 0;
     if (address == nullptr ||

@@ -1,8 +1,9 @@
 #include "scenarios/src/reader/design/state.h"
-#include "scenarios/src/reader/dates.h"
+
+#include <stdlib.h>
 
 #include "models/actions/hazards.h"
-#include <stdlib.h>
+#include "scenarios/src/reader/dates.h"
 
 size_t cs_read_found_state(struct cs_reader *reader, const cJSON *item, const char *const *names,
                            size_t count)
@@ -23,6 +24,16 @@ const char *cs_state_text(struct cs_arena *arena, const struct cs_design *design
         if (it->found != CS_FOUND_UP) {
             CS_APPEND(arena, parts, count) = cs_arena_printf(
                 arena, "%s is %s", it->name, it->found == CS_FOUND_DOWN ? "down" : "paused");
+        }
+    }
+    for (const struct cs_network *it = design->networks; it < design->networks + design->n_networks;
+         it++) {
+        for (int n = 0; n < design->n_nodes; n++) {
+            if ((it->found_failed >> n & 1) == 0) {
+                continue;
+            }
+            CS_APPEND(arena, parts, count) = cs_arena_printf(arena, "%s is cut off from network %s",
+                                                             design->nodes[n].name, it->name);
         }
     }
     if (design->is_witness_found_failed) {
@@ -67,8 +78,9 @@ void cs_scenario_start_as_found(struct cs_arena *arena, struct cs_scenario *scen
     if (!cs_is_degraded(design)) {
         return;
     }
-    struct cs_action_spec *all = CS_NEW_ARRAY(arena, struct cs_action_spec,
-                                              (size_t)(own + design->n_nodes) + 1);
+    struct cs_action_spec *all = CS_NEW_ARRAY(
+        arena, struct cs_action_spec,
+        (size_t)(own + design->n_nodes * (design->n_networks + 1)) + 1);
     struct cs_action_spec *next = all;
     for (int i = 0; i < own; i++) {
         *next++ = scenario->actions[i];
@@ -78,6 +90,19 @@ void cs_scenario_start_as_found(struct cs_arena *arena, struct cs_scenario *scen
             *next = cs_no_action();
             next->id = cs_arena_printf(arena, "state of %s", design->nodes[n].name);
             next->verb = CS_V_SUSPEND_CLUSTER_NODE;
+            next++->node = n;
+        }
+    }
+    for (int i = 0; i < design->n_networks; i++) {
+        for (int n = 0; n < design->n_nodes; n++) {
+            if ((design->networks[i].found_failed >> n & 1) == 0) {
+                continue;
+            }
+            *next = cs_no_action();
+            next->id = cs_arena_printf(arena, "state of %s on %s", design->nodes[n].name,
+                                       design->networks[i].name);
+            next->verb = CS_V_PULL_CABLE;
+            next->network = i;
             next++->node = n;
         }
     }
