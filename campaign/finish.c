@@ -776,9 +776,15 @@ static void note_standbys(const struct finish *f)
         const struct cs_component *it = cs_recorder_of_service(design, design->targets[i].subject);
         assumes = it != nullptr && cs_has_unsized_standby(design, (int)(it - design->components));
     }
+    bool lacks_rate = false;
+    for (int i = 0; i < design->n_targets; i++) {
+        lacks_rate |= design->targets[i].lacks_bit_rate;
+    }
     if (assumes) {
-        cs_campaign_note(f->arena, f->campaign_result,
-                         "Where no size is given, the standby is assumed to be large enough.");
+        cs_campaign_note(
+            f->arena, f->campaign_result,
+            lacks_rate ? "A recording server has no bit rate, so its targets are undecided."
+                       : "Where no size is given, the standby is assumed to be large enough.");
     }
 }
 

@@ -644,14 +644,26 @@ static void see_rate(struct cs_observer *o, const struct cs_record *r)
     }
 }
 
+static void lose_video(struct cs_observer *o, int service, enum cs_failure_type type, cs_time lost)
+{
+    const struct cs_service_target *target = o->measures->targets[service];
+    if (target != nullptr && cs_limits_loss_after(target, type)) {
+        lose(o, service, lost, cs_loss_allowed(target, type));
+    }
+}
+
+/* The video that a full standby has overwritten without a pause. */
+static cs_time overwritten(const struct cs_observer *o, const struct cs_outage_run *run, cs_time at)
+{
+    const double lost = (double)counted(o, run->full_since, at) * run->full_rate;
+    return run->full_since == 0 ? 0 : run->overwritten + (cs_time)(lost < CS_YEAR ? lost : CS_YEAR);
+}
+
 static void end_overwriting(struct cs_observer *o, int service, cs_time at)
 {
     struct cs_outage_run *run = &o->services[service];
-    const struct cs_service_target *target = o->measures->targets[service];
-    if (run->full_since > 0 && target != nullptr &&
-        cs_limits_loss_after(target, o->measures->types[run->full_cause])) {
-        lose(o, service, counted(o, run->full_since, at),
-             cs_loss_allowed(target, o->measures->types[run->full_cause]));
+    if (run->full_since > 0) {
+        lose_video(o, service, o->measures->types[run->full_cause], overwritten(o, run, at));
     }
     run->full_since = 0;
 }
@@ -660,11 +672,19 @@ static void see_overwriting(struct cs_observer *o, const struct cs_record *r)
 {
     const int service = r->subject == nullptr ? CS_NONE
                                               : find(o, r->subject, 0, o->measures->n_clients);
-    if (service != CS_NONE && cs_same_text(r->what, CS_NOTE_STANDBY_FULL)) {
-        o->services[service].full_since = r->t_us;
-        o->services[service].full_cause = o->causes[r->seq];
-    } else if (service != CS_NONE && cs_same_text(r->what, CS_NOTE_OVERWRITING_END)) {
+    if (service == CS_NONE) {
+        return;
+    }
+    struct cs_outage_run *run = &o->services[service];
+    if (cs_same_text(r->what, CS_NOTE_STANDBY_FULL)) {
+        run->overwritten = overwritten(o, run, r->t_us);
+        run->full_since = r->t_us;
+        run->full_rate = (double)r->value / CS_SECOND;
+        run->full_cause = o->causes[r->seq];
+    } else if (cs_same_text(r->what, CS_NOTE_OVERWRITING_END)) {
         end_overwriting(o, service, r->t_us);
+    } else if (cs_same_text(r->what, CS_NOTE_VIDEO_DESTROYED) && r->t_us >= o->from) {
+        lose_video(o, service, CS_AFTER_STORAGE, r->value);
     }
 }
 

@@ -77,7 +77,9 @@ struct cs_observer {
         uint16_t cause;
         uint16_t full_cause;
         cs_time since;
-        cs_time full_since; /* of a recording whose standby overwrites its video; else 0 */
+        cs_time full_since;  /* of a recording whose standby overwrites its video; else 0 */
+        cs_time overwritten; /* before that, at other rates */
+        double full_rate;    /* seconds of video a second */
     } *services;
     struct cs_charges *charges; /* by service; NULL: the world emits no blockers */
     /* The recording server whose cameras stand for live video. CS_NONE, at first: any that is

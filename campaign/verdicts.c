@@ -46,6 +46,10 @@ void cs_targets_judge(struct cs_campaign_result *result)
         const double allowed = cs_allowed_downtime(it);
         const struct cs_estimate found = cs_judged_downtime(it);
         target->result = cs_result_of_downtime(found, allowed);
+        if (target->result == CS_TARGET_MET && target->lacks_bit_rate) {
+            target->result = CS_TARGET_UNDECIDED;
+            continue;
+        }
         size_t met = 0;
         for (size_t k = 0; k < CS_CASES; k++) {
             met += cs_judged_as(it, it->target.rule.period, cs_downtime_in(it, k)) <= allowed;

@@ -580,7 +580,7 @@ static const struct cs_option options[] = {
     {"standby-intake", "RATE", "the most video that each standby can receive (default: enough)"},
     {"merge-rate", "RATE", "how fast a standby hands its recordings back (default: at once)"},
     {"bandwidth", "RATE",
-     "what the link of each room or site has free for video (default: enough)"},
+     "what the link of each room or site has free for video and logs (default: enough)"},
     {"edge-storage", "AMOUNT",
      "video that each camera holds on its own card, such as 24h or \"64 GB\" (default: none)"},
     {"camera-network", nullptr, "add a network for the cameras"},

@@ -106,6 +106,23 @@ static void note_uncounted(struct cs_arena *arena, const struct cs_recorders_job
     }
 }
 
+static void note_unrated(struct cs_arena *arena, const struct cs_design *design,
+                         struct cs_text *notes)
+{
+    const char **names = nullptr;
+    size_t count = 0;
+    for (const struct cs_component *it = design->components;
+         it < design->components + design->n_components; it++) {
+        if (it->recorder.cameras > 0 && it->recorder.bit_rate == 0 && it->computer != CS_NONE) {
+            CS_APPEND(arena, names, count) = design->computers[it->computer].name;
+        }
+    }
+    if (design->xprotect.has_bit_rates && count > 0) {
+        cs_text_printf(notes, "Sizes are undecided until these servers have a bit rate: %s.\n",
+                       cs_diag_list(arena, names, count));
+    }
+}
+
 int cs_recorders_apply(struct cs_arena *arena, struct cs_recorders_job *job,
                        const struct cs_source *source, struct cs_changes changes)
 {
@@ -131,6 +148,7 @@ int cs_recorders_apply(struct cs_arena *arena, struct cs_recorders_job *job,
     if (design != nullptr) {
         count(arena, job, design);
         note_uncounted(arena, job, &notes);
+        note_unrated(arena, design, &notes);
     } else if (wrong == nullptr) {
         wrong = cs_arena_printf(arena, "the design can't have these servers. %s: %s",
                                 diags.kept[0].path, diags.kept[0].message);

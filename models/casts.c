@@ -18,9 +18,9 @@
 #include "models/sql/database.h"
 #include "models/sql/replicas.h"
 #include "models/world.h"
-#include "models/xprotect/capacity.h"
 #include "models/xprotect/components.h"
 #include "models/xprotect/identity.h"
+#include "models/xprotect/ledger.h"
 
 static_assert(CS_CASTS <= CS_MACHINES_MAX, "the kernel needs room for every cast");
 

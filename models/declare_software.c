@@ -10,6 +10,7 @@
 #include <stdio.h>
 
 #include "sim/base/date.h"
+#include "vocabulary/capacity.h"
 
 /* ---- What there is ---- */
 
@@ -149,8 +150,10 @@ static void set_recording(struct cs_world *w, int i)
     } sizes[] = {{"EdgeStorage", it->recorder.edge_storage},
                  {"BitRate", has_rate ? it->recorder.bit_rate : 0},
                  {"RecordedShare", has_rate ? it->recorder.recorded_ppm : 0},
-                 {"RetrievalRate",
-                  has_rate && it->recorder.edge_storage > 0 ? cs_retrieval_rate(w->design, i) : 0},
+                 {"RetrievalRate", it->recorder.retrieval_rate},
+                 {"CardTime",
+                  it->recorder.card_time > it->recorder.edge_storage ? it->recorder.card_time : 0},
+                 {CS_SET_LACKS_BIT_RATE, it->recorder.lacks_bit_rate},
                  {"VideoStorage", it->size.storage},
                  {"MaxIntake", it->size.intake},
                  {"MergeRate", it->size.merge_rate}};

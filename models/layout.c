@@ -40,6 +40,20 @@ static void lay_out_availability(struct cs_world *w, struct layout *at)
                                  sizeof *w->replica_databases);
 }
 
+/* One for each recording server with a bit rate, on each copy of its standbys. */
+static size_t most_holdings(const struct cs_world *w)
+{
+    size_t count = 0;
+    for (int i = 0; w->design->xprotect.has_bit_rates && i < w->design->n_components; i++) {
+        const struct cs_recorder *it = &w->design->components[i].recorder;
+        for (int k = 0; it->bit_rate > 0 && k < it->n_standbys; k++) {
+            const struct cs_component *standby = &w->design->components[it->standbys[k]];
+            count += standby->computer != CS_NONE ? 1 : (size_t)w->design->n_nodes;
+        }
+    }
+    return count;
+}
+
 size_t cs_world_lay_out(struct cs_world *w, char *block)
 {
     const struct cs_design *d = w->design;
@@ -75,6 +89,7 @@ size_t cs_world_lay_out(struct cs_world *w, char *block)
     w->databases = carve(&at, (size_t)d->sql.n_databases, sizeof *w->databases);
     w->copy_runs = carve(&at, (size_t)w->n_copies, sizeof *w->copy_runs);
     w->loads = carve(&at, d->xprotect.has_bit_rates ? (size_t)w->n_copies : 0, sizeof *w->loads);
+    w->holdings = carve(&at, most_holdings(w), sizeof *w->holdings);
     w->client_runs = carve(&at, (size_t)w->n_clients, sizeof *w->client_runs);
     w->stale = carve(&at, (size_t)w->set_words, sizeof *w->stale);
     w->away = carve(&at, (size_t)w->set_words, sizeof *w->away);

@@ -242,7 +242,9 @@ struct cs_globals {
     int8_t registered_node; /* on which XProtect was registered last; CS_NONE */
     struct cs_endpoint registered[CS_COMPONENT_TYPES];
     int32_t recorders_waiting; /* recording servers that are away and have no standby */
-    cs_time takeover_held;     /* until then, a takeover waits for a person ("TakeoverFailure") */
+    int32_t n_holdings;
+    cs_time ledger_since;
+    cs_time takeover_held; /* until then, a takeover waits for a person ("TakeoverFailure") */
     struct cs_stream chance;
     struct cs_reach reach;
 };
@@ -411,6 +413,7 @@ struct cs_world {
     struct cs_database_run *databases;
     struct cs_copy_run *copy_runs;
     struct cs_load_run *loads;
+    struct cs_holding *holdings; /* n_holdings, the oldest first */
     struct cs_client_run *client_runs;
     uint64_t *stale; /* components of which something has changed since they were looked at */
     uint64_t *away;  /* recording servers of which no copy runs */

@@ -311,28 +311,39 @@ void cs_expect_count_outage(struct cs_expects *expects, struct cs_expect *it,
     }
 }
 
-/* A full standby loses as much old video as it records anew (X281). */
+/* A full standby loses old video at the rate of its note (X281). */
 static void count_overwritten(const struct cs_expects *expects, struct cs_expect *it)
 {
-    if (it->full != NULL && expects->world->now - it->full->t_us > it->longest) {
-        it->longest = expects->world->now - it->full->t_us;
-        it->longest_seq = it->full->seq;
+    if (it->full == nullptr) {
+        return;
     }
+    const double rate = it->full->has_value ? (double)it->full->value / CS_SECOND : 1;
+    const double lost = (double)it->overwritten + rate * (double)(expects->world->now - it->full->t_us);
+    it->overwritten_now = lost < (double)CS_TIME_MAX ? (cs_time)lost : CS_TIME_MAX;
+    it->longest_seq = it->overwritten_now > it->longest ? it->full->seq : it->longest_seq;
+    it->longest = it->overwritten_now > it->longest ? it->overwritten_now : it->longest;
 }
 
 static void see_overwriting(struct cs_expects *expects, const struct cs_record *note)
 {
     const bool begins = cs_same_text(note->what, "standby full");
-    if (!begins && !cs_same_text(note->what, "overwriting ends")) {
+    const bool destroys = cs_same_text(note->what, "video destroyed");
+    if (!begins && !destroys && !cs_same_text(note->what, "overwriting ends")) {
         return;
     }
     for (int64_t at = cs_map_find(expects->by_subject, note->subject, -1); at >= 0;
          at = expects->all[at].next) {
         struct cs_expect *it = &expects->all[at];
         count_overwritten(expects, it);
-        const enum cs_failure_type type = cs_told_failure_type(expects->world, note->seq);
-        const bool counts = cs_expect_is_loss(it) && cs_expect_limits(expects, it, type);
-        it->full = begins && it->counting && counts ? note : NULL;
+        const enum cs_failure_type type = destroys ? CS_AFTER_STORAGE : cs_told_failure_type(expects->world, note->seq);
+        const bool counts = it->counting && cs_expect_is_loss(it) && cs_expect_limits(expects, it, type);
+        if (destroys && counts && note->value > it->longest) {
+            it->longest = note->value;
+            it->longest_seq = note->seq;
+        } else if (!destroys) {
+            it->overwritten = it->full == nullptr ? 0 : it->overwritten_now;
+            it->full = begins && counts ? note : nullptr;
+        }
     }
 }
 

@@ -105,9 +105,10 @@ struct cs_expect {
     struct cs_outage_count *cameras;
     uint64_t unreached_seq;
     const struct cs_record *full; /* the note since which a standby overwrites its video; NULL */
-    uint64_t longest_seq;         /* the record with which the longest outage began */
-    unsigned loss_after;          /* "DataLossAfter": 1 << t for each type of failure; 0: all */
-    struct cs_lost_data lost;     /* of a database */
+    cs_time overwritten, overwritten_now; /* video lost that way: before that note, and in all */
+    uint64_t longest_seq;                 /* the record with which the longest outage began */
+    unsigned loss_after;      /* "DataLossAfter": 1 << t for each type of failure; 0: all */
+    struct cs_lost_data lost; /* of a database */
     struct cs_expect_verdict *verdict;
     int rule; /* whose verdict it is about; -1: none */
     int next; /* the next expectation about the same subject */

@@ -5,6 +5,7 @@
 
 #include "oracle/observed/faults.h"
 #include "oracle/observed/software.h"
+#include "oracle/rules/recording_servers.h"
 
 /* ---- Targets ---- */
 
@@ -190,6 +191,38 @@ static const char *pending_consequence(const struct cs_observed *world, const st
                                                       : nullptr;
 }
 
+/* Whether the trace sets the flag for the subject, which may be nullptr. */
+static bool has_flag(const struct cs_trace *trace, const char *subject, const char *flag)
+{
+    for (size_t i = 0; subject != nullptr && i < trace->count && trace->records[i].t_us == 0; i++) {
+        const struct cs_record *it = &trace->records[i];
+        if (it->kind == CS_KIND_SET && it->what[0] == flag[0] && cs_same_text(it->what, flag) &&
+            cs_same_text(it->subject, subject)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* What the design leaves open, so that the run can't meet the target; nullptr: nothing. */
+static const char *open_question(const struct cs_observed *world, const struct cs_expect *it)
+{
+    if (it->record->object != nullptr && it->lost.seq != 0 &&
+        has_flag(world->trace, it->record->object, "FallsBehind")) {
+        return "the link is too narrow for the log, so the replica falls behind without end";
+    }
+    const int recorder = it->who.type == CS_OW_CLIENT && it->outage.began != 0
+                             ? cs_recorder_of(world, it->who.index)
+                             : -1;
+    const char *name = recorder < 0 ? nullptr : world->components[recorder].name;
+    return name != nullptr &&
+                   has_flag(world->trace, cs_arena_printf(world->arena, "component/%s", name),
+                            "LacksBitRate")
+               ? cs_arena_printf(world->arena,
+                                 "%s has no bit rate, so its standby may be too small", name)
+               : nullptr;
+}
+
 static void review_target(const struct cs_expects *expects, struct cs_expect *it)
 {
     struct cs_expect_verdict *verdict = it->verdict;
@@ -213,6 +246,13 @@ static void review_target(const struct cs_expects *expects, struct cs_expect *it
         verdict->sentence = cs_arena_printf(expects->world->arena,
                                             "the %s%s is judged in the control rooms that survive",
                                             verdict->id, strchr(verdict->id, ',') ? "," : "");
+    } else if (verdict->verdict == CS_VERDICT_PASS &&
+               open_question(expects->world, it) != nullptr) {
+        verdict->verdict = CS_VERDICT_UNDECIDED;
+        verdict->is_explained = true;
+        verdict->sentence = cs_arena_printf(expects->world->arena, "the %s%s is undecided: %s",
+                                            verdict->id, strchr(verdict->id, ',') ? "," : "",
+                                            open_question(expects->world, it));
     } else if (pending != nullptr && verdict->verdict == CS_VERDICT_PASS) {
         verdict->verdict = CS_VERDICT_UNDECIDED;
         verdict->is_explained = true;

@@ -25,18 +25,62 @@ static const struct cs_record *next_about(const struct cs_story *story, enum cs_
     return nullptr;
 }
 
-/* A standby's merges end together, with a note about the last recording. */
+/* Before 2.1.0, a standby's merges ended together, with one note that has no value. */
 static const struct cs_record *end_of_merge(const struct cs_story *story,
                                             const struct cs_record *merge)
 {
     const struct cs_records later = cs_records_after(cs_records_of(story, CS_KIND_NOTE), merge);
     for (size_t i = 0; i < later.count; i++) {
-        if (cs_same_text(later.list[i]->what, CS_NOTE_MERGE_END) &&
-            cs_same_text(later.list[i]->object, merge->object)) {
-            return later.list[i];
+        const struct cs_record *it = later.list[i];
+        if (cs_same_text(it->what, CS_NOTE_MERGE_END) && cs_same_text(it->object, merge->object) &&
+            (!it->has_value || cs_same_text(it->subject, merge->subject))) {
+            return it;
         }
     }
     return nullptr;
+}
+
+/* The video that is overwritten from this note until the next one about that. */
+static cs_time overwritten_from(const struct cs_story *story, struct cs_records notes, size_t place)
+{
+    const struct cs_record *full = notes.list[place];
+    cs_time end = story->horizon;
+    for (size_t i = notes.count - 1; i > place; i--) {
+        const struct cs_record *it = notes.list[i];
+        const bool ends = cs_same_text(it->what, CS_NOTE_STANDBY_FULL) ||
+                          cs_same_text(it->what, CS_NOTE_OVERWRITING_END);
+        end = ends && cs_same_text(it->object, full->object) ? it->t_us : end;
+    }
+    const double lost = (double)(end - full->t_us) *
+                        (full->has_value ? (double)full->value / CS_SECOND : 1);
+    return lost < 0 ? 0 : lost < (double)CS_TIME_MAX ? (cs_time)lost : CS_TIME_MAX;
+}
+
+static void add_loss(struct cs_takeover *it, cs_time lost)
+{
+    it->lost = lost < CS_TIME_MAX - it->lost ? it->lost + (lost > 0 ? lost : 0) : CS_TIME_MAX;
+}
+
+/* Takes in a note about the video of the standby's last takeover. */
+static void follow(const struct cs_story *story, struct cs_records notes, size_t place,
+                   struct cs_takeover *it)
+{
+    const struct cs_record *note = notes.list[place];
+    if (cs_same_text(note->what, CS_NOTE_STANDBY_FULL)) {
+        it->full = it->full != nullptr ? it->full : note;
+        add_loss(it, overwritten_from(story, notes, place));
+    } else if (cs_same_text(note->what, CS_NOTE_VIDEO_DESTROYED)) {
+        it->destroyed = note;
+        add_loss(it, note->value);
+    } else if (cs_same_text(note->what, CS_NOTE_DISK_NEEDED)) {
+        it->disk = (double)note->value;
+    } else if (cs_same_text(note->what, CS_NOTE_MERGE_BEGIN)) {
+        it->merge = note;
+        it->merged = end_of_merge(story, note);
+        it->is_merge_stalled = it->merged == nullptr && !note->has_value;
+    } else if (cs_same_text(note->what, CS_NOTE_MERGE_RATE)) {
+        it->is_merge_stalled = it->merged == nullptr && note->value == 0;
+    }
 }
 
 static struct cs_takeover begun_with(const struct cs_story *story,
@@ -72,11 +116,14 @@ struct cs_takeovers cs_takeovers_of(const struct cs_story *story, const struct c
             }
             it->left_out = note->value >= 0 && note->value < it->cameras ? it->cameras - note->value
                                                                          : 0;
-        } else if (it != nullptr && cs_same_text(note->what, CS_NOTE_STANDBY_FULL)) {
-            it->full = note;
-        } else if (it != nullptr && cs_same_text(note->what, CS_NOTE_MERGE_BEGIN)) {
-            it->merge = note;
-            it->merged = end_of_merge(story, note);
+            continue;
+        }
+        size_t last = all.count;
+        while (last > 0 && !cs_same_text(all.list[last - 1].standby, note->object)) {
+            last--;
+        }
+        if (last > 0) {
+            follow(story, notes, i, &all.list[last - 1]);
         }
     }
     return all;

@@ -14,8 +14,12 @@ struct cs_takeover {
     int64_t left_out;                           /* at its end */
     int64_t bit_rate;                           /* of one camera */
     double write_rate;                          /* bytes a second, for all cameras */
-    const struct cs_record *full;               /* NULL: its disk sufficed */
-    const struct cs_record *merge, *merged;     /* NULL: none began; it has not ended */
+    double disk; /* bytes that lose nothing; 0: the trace doesn't say */
+    /* What happened to its video later. */
+    const struct cs_record *full, *destroyed; /* NULL: none was overwritten; or destroyed */
+    cs_time lost;                             /* the length of the video, in either way */
+    const struct cs_record *merge, *merged;   /* NULL: none began; it has not ended */
+    bool is_merge_stalled;                    /* at the end of the run */
 };
 
 struct cs_takeovers {
@@ -30,12 +34,6 @@ struct cs_takeovers cs_takeovers_of(const struct cs_story *story,
 static inline cs_time cs_takeover_end(const struct cs_story *story, const struct cs_takeover *it)
 {
     return it->ended == nullptr ? story->horizon : it->ended->t_us;
-}
-
-/* The length of the video that its full disk has replaced. */
-static inline cs_time cs_overwritten(const struct cs_story *story, const struct cs_takeover *it)
-{
-    return it->full == nullptr ? 0 : cs_takeover_end(story, it) - it->full->t_us;
 }
 
 /* A number that the trace declares of a part; 0: none. */

@@ -134,12 +134,9 @@ static void add_data(const struct cs_story *story, const struct cs_served *datab
 
 static struct cs_outage overwritten_in(const struct cs_story *story, const struct cs_takeover *it)
 {
-    return (struct cs_outage){it->began->t_us,
-                              it->began->t_us + cs_overwritten(story, it),
-                              it->ended == nullptr,
-                              it->began,
-                              it->ended,
-                              cs_story_root(story, it->began)};
+    return (struct cs_outage){
+        it->began->t_us, it->began->t_us + it->lost,     it->ended == nullptr, it->began,
+        it->ended,       cs_story_root(story, it->began)};
 }
 
 /* A full card or standby overwrites its oldest video. */

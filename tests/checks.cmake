@@ -190,6 +190,7 @@ check(conclusions/editor conclusions+ci COST 30
 check(conclusions/runs conclusions+ci COST 20
       RUN node tests/conclusions/runs/main.mjs --program "${PROGRAM}" --seed 1 --scenarios 14)
 
+check(oracle/video slow COST 5 RUN /usr/bin/python3 ${TESTS}/oracle/video.py "${PROGRAM}" 1 400)
 check(fault-tree slow COST 5 RUN /usr/bin/python3 ${TESTS}/fault-tree.py "${PROGRAM}")
 # Debian's own Python has its package python3-docx.
 check(word slow COST 20 RUN /usr/bin/python3 ${TESTS}/word/read_test.py "${PROGRAM}")

@@ -141,6 +141,12 @@ static void recording(struct cs_walk *walk, int recorder)
     }
     recorder_blocks(walk, recorder);
     const int standby = cs_standby_of(w, recorder);
+    if (standby != CS_NONE) {
+        const int other = w->copies[standby].component;
+        (void)cs_blame(walk, cs_has_fault(w, CS_V_FAIL_VIDEO_STORAGE, other),
+                       w->names.component[other],
+                       CS_ON(CS_M_COMPONENT, other, CS_V_FAIL_VIDEO_STORAGE));
+    }
     if (standby != CS_NONE && cs_cameras_left_out(w, standby) > 0) {
         cs_keep_faults(walk, mark);
         if (!cs_explain(walk, mark, CS_B_STANDBY_TOO_SMALL, name, nullptr)) {

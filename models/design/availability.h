@@ -15,6 +15,7 @@ struct cs_replica {
     bool is_automatic;       /* AUTOMATIC failover; only with synchronous commit */
     bool lacks_logins;       /* the instance on its node doesn't know the application's account */
     bool is_found_suspended; /* "State": it stays so only until the repair */
+    bool falls_behind;       /* commit is asynchronous, and its link is too narrow for the log */
     cs_time suspended_for;   /* data movement, when the run begins; 0: it is not suspended */
 };
 

@@ -235,7 +235,10 @@ struct cs_recorder {
     const char *area;     /* where its cameras are, for results; NULL: not given */
     int camera_site;      /* the site of its cameras, plus 1; 0: they are not placed (X113) */
     bool has_second_copy; /* of its recordings, which survives the loss of its video storage */
-    cs_time edge_storage; /* video that each of its cameras can hold itself; 0: none */
+    cs_time card_time;    /* video that each of its cameras can hold itself; 0: none */
+    cs_time edge_storage; /* the part of that which can be fetched before it is overwritten */
+    int64_t retrieval_rate; /* bits a second that the links leave for that; 0: none, or unlimited */
+    bool lacks_bit_rate;  /* others have one, and the size of a standby or link depends on it */
     int64_t bit_rate;     /* bits a second that each of them sends; 0: not given */
     int32_t recorded_ppm; /* the share of that which is recorded, in millionths */
 };
@@ -452,6 +455,7 @@ struct cs_service_target {
     const char *loss_after_wire; /* the types that an only such limit names, as in traces; NULL */
     unsigned own_losses, own_uptimes; /* as `own_limits`, by type of failure and by period */
     cs_time edge_storage;        /* of the cameras, if it is the recording of a server; else 0 */
+    bool lacks_bit_rate; /* a recording server that it covers does, so it can't be met */
     bool survives_site;          /* the cameras keep their power in a site failure */
     const char **databases;      /* that keep its data: "database/Surveillance" */
     int n_databases;
@@ -540,6 +544,7 @@ struct cs_design {
     struct cs_setting *props; /* of the cluster */
     enum cs_quorum_type quorum_type;
     int witness; /* resource; CS_NONE */
+    int32_t reserve_ppm; /* for growth, in the sizes that are recommended */
     bool keeps_roles_together; /* operators follow a role that fails over alone with the others */
     bool is_witness_found_failed; /* "State" of the quorum */
     /* A witness that the design names without listing a resource for it: cs_design_complete makes

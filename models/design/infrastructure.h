@@ -29,7 +29,7 @@ struct cs_domain {
     int parent;        /* fault domain; CS_NONE */
     int capacity;      /* HOST: virtual machines that it can run, its own included; 0: any number */
     bool two_routes;   /* SITE, ROOM: its links leave it on two independent routes */
-    int64_t bandwidth; /* SITE, ROOM: bits a second of its links that are free for video; 0: any */
+    int64_t bandwidth; /* SITE, ROOM: bits a second of its links for video and logs; 0: any */
     const char **assumed; /* names of parts whose place is a guess, as long as they are in it */
     int n_assumed;
 };

@@ -361,7 +361,7 @@ static cs_time lag_after(const struct cs_design *design, int database,
                       (trails
                            ? design->resources[group->resource].props[CS_P_ASYNCHRONOUS_LAG].value
                            : 0);
-        lag = k == group->primary ? 0 : lag;
+        lag = k == group->primary ? 0 : it->falls_behind ? CS_TIME_MAX : lag;
         for (size_t i = 0; i < count; i++) {
             bool is_gone = is_about(&steps[i], database) &&
                            cs_replica_destroyed(design, it, &steps[i]) == CS_COPIES_ALL;
@@ -370,6 +370,37 @@ static cs_time lag_after(const struct cs_design *design, int database,
         least = lag < least ? lag : least;
     }
     return least == CS_NEVER ? 0 : least;
+}
+
+enum cs_replica_lag cs_database_lag(const struct cs_design *design, int database)
+{
+    const int place = design->sql.databases[database].group;
+    enum cs_replica_lag worst = CS_LAG_KNOWN;
+    for (int k = 0; place != CS_NONE && k < design->sql.groups[place].n_replicas; k++) {
+        const struct cs_availability_group *group = &design->sql.groups[place];
+        const bool is_assumed =
+            !group->replicas[k].is_synchronous &&
+            design->resources[group->resource].props[CS_P_ASYNCHRONOUS_LAG].provenance ==
+                CS_PROV_ASSUMED;
+        const enum cs_replica_lag lag = group->replicas[k].falls_behind ? CS_LAG_ENDLESS
+                                        : is_assumed                    ? CS_LAG_ASSUMED
+                                                                        : CS_LAG_KNOWN;
+        worst = lag > worst ? lag : worst;
+    }
+    return worst;
+}
+
+enum cs_replica_lag cs_replica_lag_of(const struct cs_design *design,
+                                      const struct cs_service_target *target)
+{
+    enum cs_replica_lag worst = CS_LAG_KNOWN;
+    for (int d = 0; target != nullptr && d < design->sql.n_databases; d++) {
+        const enum cs_replica_lag lag = cs_target_covers(design, target, d)
+                                            ? cs_database_lag(design, d)
+                                            : CS_LAG_KNOWN;
+        worst = lag > worst ? lag : worst;
+    }
+    return worst;
 }
 
 /* Whether only replicas with asynchronous commit can lag in the database's group. */
@@ -401,8 +432,10 @@ struct cs_data_loss cs_data_loss_after(const struct cs_design *design,
             cs_time lag = data == 0 ? 0 : lag_after(design, d, steps, count);
             loss.most = lag > loss.most ? lag : loss.most;
             const bool is_forced = !design->no_reaction && design->forcing_delay != CS_NEVER;
-            loss.forced = is_forced && lag > loss.forced && trails_only(design, d) ? lag
-                                                                                   : loss.forced;
+            loss.forced = is_forced && lag > loss.forced && lag < CS_TIME_MAX &&
+                                  trails_only(design, d)
+                              ? lag
+                              : loss.forced;
             continue;
         }
         if (backups != CS_COPIES_ALL && interval->value == 0 &&

@@ -75,6 +75,14 @@ struct cs_data_loss cs_data_loss_after(const struct cs_design *design,
                                        const struct cs_service_target *target,
                                        const struct cs_action_spec *steps, size_t count);
 
+/* What is known of the lag of asynchronous replicas. */
+enum cs_replica_lag { CS_LAG_KNOWN, CS_LAG_ASSUMED, CS_LAG_ENDLESS };
+
+/* The worst among the replicas of the database, or of the target's databases. */
+enum cs_replica_lag cs_database_lag(const struct cs_design *design, int database);
+enum cs_replica_lag cs_replica_lag_of(const struct cs_design *design,
+                                      const struct cs_service_target *target);
+
 /* CS_COPIES_ALL if the action destroys the databases on the replica's node. */
 unsigned cs_replica_destroyed(const struct cs_design *design, const struct cs_replica *replica,
                               const struct cs_action_spec *action);

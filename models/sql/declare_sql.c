@@ -1,7 +1,9 @@
 /* The head of a trace, as far as it is about the instance of SQL Server. */
 #include "models/declare.h"
+#include "models/sql/data_places.h"
 #include "models/sql/database.h"
 #include "models/sql/instance.h"
+#include "vocabulary/capacity.h"
 
 /* The resource, pair, computer or node that the instance rests on. */
 static const char *base_of(const struct cs_world *w, const struct cs_instance *it)
@@ -42,6 +44,10 @@ void cs_set_sql(struct cs_world *w)
         const char *name = w->names.database[d];
         cs_set_props(w, name, CS_SCOPE_DATABASE, database->props);
         cs_set_timings(w, name, CS_SCOPE_DATABASE, database->timings);
+        if (cs_database_lag(w->design, d) == CS_LAG_ENDLESS) {
+            cs_set_value(w, name, CS_SET_FALLS_BEHIND, 1, CS_PROV_DERIVED,
+                         "the Bandwidth of the link");
+        }
         if (database->local_to != CS_NONE) {
             cs_set_text(w, name, "LocalTo", w->design->nodes[database->local_to].name,
                         CS_PROV_GIVEN, file);

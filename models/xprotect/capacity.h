@@ -1,6 +1,5 @@
-/* What a standby can carry: the cameras that its intake and the links admit, the video that its
- * disk holds, and the time of the merge (X280 to X283). All of it needs `has_bit_rates` of the
- * design. */
+/* The cameras that the intake of a standby and the links admit (X280, X283). All of it needs
+ * `has_bit_rates` of the design. */
 #ifndef CS_XPROTECT_CAPACITY_H
 #define CS_XPROTECT_CAPACITY_H
 
@@ -21,9 +20,7 @@ static inline int cs_cameras_left_out(const struct cs_world *w, int standby)
  * cameras are to be recorded. */
 int64_t cs_link_demand(const struct cs_world *w, int domain, enum cs_crossing direction);
 
-/* The actors are the copies. */
-enum { CS_LOAD_ON_FULL, CS_LOAD_ON_MERGED, CS_LOAD_TRIGGERS };
-extern struct cs_machine cs_machine_load;
-void cs_load_clock(struct cs_world *w, uint32_t standby, uint8_t trigger);
+/* What that link has left for merges. */
+int64_t cs_link_spare(const struct cs_world *w, int domain, enum cs_crossing direction);
 
 #endif

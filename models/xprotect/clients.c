@@ -193,10 +193,14 @@ static enum lack recording(struct view *view)
 {
     const struct cs_world *w = view->w;
     enum lack why = find_video(w, view->component, CS_NONE, &view->machine);
+    int standby = cs_standby_of(w, view->component);
+    if (why == NOTHING && standby != CS_NONE && view->machine == cs_copy_machine(w, standby) &&
+        cs_has_fault(w, CS_V_FAIL_VIDEO_STORAGE, w->copies[standby].component)) {
+        return NO_STORAGE;
+    }
     if (!cs_has_fault(w, CS_V_FAIL_VIDEO_STORAGE, view->component)) {
         return why;
     }
-    int standby = cs_standby_of(w, view->component);
     bool shuts_down = w->design->xprotect.props[CS_P_SHUTDOWN_ON_STORAGE_FAILURE].value != 0;
     bool needs_storage = standby == CS_NONE
                              ? why == NOTHING || shuts_down

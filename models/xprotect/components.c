@@ -14,6 +14,7 @@
 #include "models/xprotect/component_set.h"
 #include "models/xprotect/computer.h"
 #include "models/xprotect/identity.h"
+#include "models/xprotect/ledger.h"
 #include "models/xprotect/recorders.h"
 #include "models/xprotect/standby.h"
 #include "models/xprotect/supervisor.h"
@@ -765,6 +766,9 @@ void cs_components_look(struct cs_world *w)
     }
     if (assign) {
         cs_standbys_assign(w);
+    }
+    if (w->g->n_holdings > 0) {
+        cs_ledger_look(w);
     }
     news |= w->g->news & CS_NEWS_RECORDING; /* a standby's address has become known */
     w->g->news &= (uint16_t)~CS_NEWS_RECORDING;

@@ -66,12 +66,22 @@ struct cs_copy_run {
 
 /* By copy, if the design has bit rates: what a standby carries (models/xprotect/capacity.h). */
 struct cs_load_run {
-    bool records, is_full;
+    bool records;
     int32_t recorder;   /* the component that it records for, or did last */
-    int32_t merged_for; /* that of its last merge */
     int32_t left_out;   /* cameras that it can't take; 0 unless it records */
-    double stored;      /* bytes, at `since` */
-    cs_time since;
+    double overwritten; /* bytes, since it was last empty */
+    double peak;        /* bytes that this takeover has needed so far, with those */
+    uint64_t cause;     /* of the takeover */
+};
+
+/* The video of one recording server on one standby. Amounts are bytes. */
+struct cs_holding {
+    int32_t standby, recorder; /* a copy, and a component */
+    bool is_merging;           /* the recording server has returned */
+    double bytes;              /* at `ledger_since` */
+    double second_bytes;       /* of one second of this video */
+    double write_rate, loss_rate, next_loss_rate;
+    int64_t merge_rate; /* bits a second */
 };
 
 struct cs_client_run {

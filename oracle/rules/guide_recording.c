@@ -116,6 +116,20 @@ static bool runs_somewhere(const struct cs_observed *world, int component)
     return false;
 }
 
+/* A server that takes its cameras back without a gap leaves no record of that at its recording. */
+static bool records_itself(const struct cs_observed *world, int recorder)
+{
+    for (int i = 0; i < world->counts[CS_OW_COPY]; i++) {
+        const struct cs_ow_copy *it = &world->copies[i];
+        if (it->component == recorder &&
+            (it->state == CS_OWS_RUNNING || it->state == CS_OWS_WAITING) &&
+            cs_told_machine_runs(world, it->machine) && !lacks_cameras(world, it->machine)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void settle_cameras(struct cs_case *of)
 {
     const struct cs_observed *world = of->world;
@@ -131,7 +145,7 @@ static void settle_cameras(struct cs_case *of)
         if (recorder < 0) {
             continue;
         }
-        if (works ? !whole && lacks_cameras(world, it->machine)
+        if (works ? !whole && lacks_cameras(world, it->machine) && !records_itself(world, recorder)
                   : whole && runs_somewhere(world, recorder) &&
                         !cs_told_cameras_away(world, recorder, it->machine) &&
                         storage_fault(world, recorder) == nullptr) {

@@ -6,26 +6,64 @@
 
 enum { KINDS_SHOWN = 6 };
 
-static void add_row(struct cs_document *document, const char *name, enum cs_fixed_text what,
-                    struct cs_need need, int64_t given, bool has_given)
+struct table {
+    struct cs_document *document;
+    bool has_given;
+    int32_t reserve_ppm;
+};
+
+/* `figures`: needed, to order, and given. */
+static void add_cells(const struct table *table, const char *name, enum cs_fixed_text what,
+                      const char *const figures[3], enum cs_ink given_ink, const char *after)
 {
-    struct cs_arena *arena = document->arena;
-    const bool is_disk = what == CS_T_NEEDS_USUAL_DISK || what == CS_T_NEEDS_LONGEST_DISK;
+    struct cs_document *document = table->document;
+    cs_tell_cell(document, name);
+    cs_tell_cell(document, cs_doc_fixed(document, what));
+    cs_doc_add(document, figures[0], CS_INK_PLAIN, 0);
+    cs_doc_add(document, figures[1], CS_INK_BOLD, 0);
+    if (table->has_given) {
+        cs_doc_add(document, figures[2], given_ink, 0);
+    }
+    cs_tell_cell(document, after);
+}
+
+/* `unrated`: a server whose video the need leaves out; nullptr. */
+static void add_row(const struct table *table, const char *name, enum cs_fixed_text what,
+                    struct cs_need need, int64_t given, const char *unrated)
+{
+    const struct cs_document *words = table->document;
+    struct cs_arena *arena = words->arena;
+    const bool is_disk = need.length > 0;
     const char *(*const say)(struct cs_arena *, double) = is_disk ? cs_say_bytes : cs_say_rate;
     if (need.value <= 0) {
         return;
     }
-    cs_tell_cell(document, name);
-    cs_tell_cell(document, cs_doc_fixed(document, what));
-    cs_doc_add(document, say(arena, need.value), CS_INK_BOLD, 0);
-    if (has_given) {
-        cs_doc_add(document, given == 0 ? "" : say(arena, (double)given),
-                   (double)given < need.value ? CS_INK_BAD : CS_INK_GOOD, 0);
+    const char *span = cs_say_roughly(arena, (double)need.length);
+    const char *const figures[] = {
+        unrated != nullptr ? cs_doc_fixed(words, CS_T_NEEDS_UNDECIDED) : say(arena, need.value),
+        unrated != nullptr ? "" : say(arena, cs_size_to_order(need.value, table->reserve_ppm)),
+        given == 0 ? "" : say(arena, (double)given)};
+    add_cells(table, name, what, figures,
+              (double)given < need.value ? CS_INK_BAD
+              : unrated != nullptr       ? CS_INK_DOUBT
+                                         : CS_INK_GOOD,
+              unrated != nullptr        ? CS_SAID(words, CS_T_NEEDS_UNRATED, {"name", unrated})
+              : what == CS_T_NEEDS_CARD ? CS_SAID(words, CS_T_NEEDS_GAP, {"span", span})
+              : need.failure == nullptr ? cs_doc_fixed(words, CS_T_NEEDS_SEVERAL)
+              : is_disk ? CS_SAID(words, CS_T_NEEDS_FOR, {"failure", need.failure}, {"span", span})
+                        : need.failure);
+}
+
+static void add_time(const struct table *table, enum cs_fixed_text what, cs_time time,
+                     const char *after)
+{
+    const struct cs_document *words = table->document;
+    const char *const figures[] = {time == CS_NEVER ? cs_doc_fixed(words, CS_T_NEEDS_ENDLESS)
+                                                    : cs_say_roughly(words->arena, (double)time),
+                                   "", ""};
+    if (time > 0) {
+        add_cells(table, "", what, figures, CS_INK_PLAIN, after);
     }
-    cs_tell_cell(document, need.failure == nullptr ? cs_doc_fixed(document, CS_T_NEEDS_SEVERAL)
-                           : is_disk ? CS_SAID(document, CS_T_NEEDS_FOR, {"failure", need.failure},
-                                               {"span", cs_say_roughly(arena, (double)need.length)})
-                                     : need.failure);
 }
 
 static const char *say_names(const struct cs_document *words, const struct cs_standby_need *it)
@@ -34,6 +72,25 @@ static const char *say_names(const struct cs_document *words, const struct cs_st
                           : CS_SAID(words, it->count == 2 ? CS_T_NEEDS_BOTH : CS_T_NEEDS_EACH,
                                     {"first", it->names[0]}, {"last", it->names[it->count - 1]},
                                     {"count", cs_doc_number(words, it->count - 1)});
+}
+
+static void add_standby(const struct table *table, const struct cs_standby_need *it)
+{
+    const struct cs_document *words = table->document;
+    add_row(table, say_names(words, it), CS_T_NEEDS_INTAKE, it->intake, it->given_intake,
+            it->unrated);
+    if (it->unrated == nullptr) {
+        add_row(table, "", CS_T_NEEDS_USUAL_DISK, it->usual_disk, it->given_disk, nullptr);
+    }
+    add_row(table, "", CS_T_NEEDS_LONGEST_DISK, it->longest_disk, it->given_disk, it->unrated);
+    add_time(table, CS_T_NEEDS_MERGE, it->unrated == nullptr ? it->merge_time : 0,
+             CS_SAID(words, CS_T_NEEDS_MERGE_AT,
+                     {"rate", cs_say_rate(words->arena, (double)it->merge_rate)}));
+}
+
+static bool is_empty(const struct cs_failover_needs *needs)
+{
+    return needs->n_standbys + needs->n_links == 0 && needs->card.value == 0;
 }
 
 static bool has_sizes(const struct cs_failover_needs *needs)
@@ -53,7 +110,7 @@ void cs_assessment_add_needs(const struct cs_assessment_layout *layout)
     struct cs_document *document = layout->document;
     const struct cs_assessment *assessment = layout->summary->assessment;
     const struct cs_failover_needs *needs = &assessment->needs;
-    if (needs->n_standbys == 0) {
+    if (is_empty(needs)) {
         return;
     }
     const bool has_given = has_sizes(needs);
@@ -62,9 +119,11 @@ void cs_assessment_add_needs(const struct cs_assessment_layout *layout)
     struct cs_column columns[] = {{cs_doc_fixed(document, CS_T_NEEDS_PART), CS_ALIGN_START, 2},
                                   {cs_doc_fixed(document, CS_T_NEEDS_WHAT), CS_ALIGN_START, 2},
                                   {cs_doc_fixed(document, CS_T_NEEDS_NEEDED), CS_ALIGN_END, 0},
+                                  {cs_doc_fixed(document, CS_T_NEEDS_ORDER), CS_ALIGN_END, 0},
                                   {cs_doc_fixed(document, CS_T_NEEDS_GIVEN), CS_ALIGN_END, 0},
                                   {cs_doc_fixed(document, CS_T_NEEDS_AFTER), CS_ALIGN_START, 3}};
-    columns[3] = columns[has_given ? 3 : 4];
+    columns[4] = columns[has_given ? 4 : 5];
+    const struct table table = {document, has_given, needs->reserve_ppm};
     const enum cs_fixed_text title = assessment->n_steps > 0 ? CS_T_NEEDS_TITLE_AFTER
                                                              : CS_T_NEEDS_TITLE;
     if (document->is_screen) {
@@ -75,15 +134,17 @@ void cs_assessment_add_needs(const struct cs_assessment_layout *layout)
     }
     cs_doc_table(document, nullptr, columns, CS_LEN(columns) - !has_given);
     for (const struct cs_standby_need *it = needs->standbys; it < needs->standbys + shown; it++) {
-        add_row(document, say_names(document, it), CS_T_NEEDS_INTAKE, it->intake, it->given_intake,
-                has_given);
-        add_row(document, "", CS_T_NEEDS_USUAL_DISK, it->usual_disk, it->given_disk, has_given);
-        add_row(document, "", CS_T_NEEDS_LONGEST_DISK, it->longest_disk, it->given_disk, has_given);
+        add_standby(&table, it);
     }
+    add_row(&table, cs_doc_fixed(document, CS_T_NEEDS_CAMERA), CS_T_NEEDS_CARD, needs->card, 0,
+            nullptr);
     for (size_t i = 0; i < needs->n_links; i++) {
         const struct cs_link_need *it = &needs->links[i];
-        add_row(document, CS_SAID(document, CS_T_NEEDS_LINK, {"name", it->name}),
-                CS_T_NEEDS_BANDWIDTH, it->bandwidth, it->given, has_given);
+        add_row(&table, CS_SAID(document, CS_T_NEEDS_LINK, {"name", it->name}),
+                CS_T_NEEDS_BANDWIDTH, it->bandwidth, it->given, nullptr);
+        add_time(&table, CS_T_NEEDS_CATCH_UP, it->catch_up,
+                 CS_SAID(document, CS_T_NEEDS_PAUSE,
+                         {"span", cs_say_roughly(document->arena, CS_LINK_PAUSE)}));
     }
     if (shown < needs->n_standbys) {
         cs_doc_text(document, CS_INK_FAINT,
@@ -92,14 +153,17 @@ void cs_assessment_add_needs(const struct cs_assessment_layout *layout)
     }
     cs_doc_text(
         document, CS_INK_FAINT,
-        cs_doc_fixed(document, needs->is_continuous ? CS_T_NEEDS_CONTINUOUS : CS_T_NEEDS_NET));
+        CS_SAID(document, needs->is_continuous ? CS_T_NEEDS_CONTINUOUS : CS_T_NEEDS_NET,
+                {"share", cs_arena_printf(document->arena, "%g", needs->reserve_ppm / 1e4)}));
 }
 
-static void put_need(struct cs_text *out, const char *name, struct cs_need need, int64_t given)
+static void put_need(struct cs_text *out, const char *name, struct cs_need need, int64_t given,
+                     int32_t reserve)
 {
     cs_json_begin(out, name, need.value > 0 ? "{" : "null");
     if (need.value > 0) {
         cs_json_integer(out, "needed", (int64_t)(need.value + 0.5));
+        cs_json_integer(out, "toOrder", (int64_t)cs_size_to_order(need.value, reserve));
         if (given > 0) {
             cs_json_integer(out, "given", given);
         }
@@ -111,12 +175,25 @@ static void put_need(struct cs_text *out, const char *name, struct cs_need need,
     }
 }
 
+/* Nothing for 0, and null for a time without an end. */
+static void put_time(struct cs_text *out, const char *name, cs_time time)
+{
+    if (time == CS_NEVER) {
+        cs_json_begin(out, name, "null");
+    } else if (time > 0) {
+        cs_json_integer(out, name, time);
+    }
+}
+
 void cs_needs_json(struct cs_text *out, const struct cs_failover_needs *needs)
 {
-    if (needs->n_standbys == 0) {
+    if (is_empty(needs)) {
         return;
     }
+    const struct cs_need unknown = {};
     cs_json_begin(out, "capacity", "{");
+    cs_json_integer(out, "reserve_ppm", needs->reserve_ppm);
+    put_need(out, "card_bytes", needs->card, 0, needs->reserve_ppm);
     cs_json_begin(out, "standbys", "[");
     for (const struct cs_standby_need *it = needs->standbys;
          it < needs->standbys + needs->n_standbys; it++) {
@@ -126,9 +203,14 @@ void cs_needs_json(struct cs_text *out, const struct cs_failover_needs *needs)
             cs_json_text(out, nullptr, it->names[i]);
         }
         cs_text_puts(out, "]");
-        put_need(out, "intake_bps", it->intake, it->given_intake);
-        put_need(out, "usualDisk_bytes", it->usual_disk, it->given_disk);
-        put_need(out, "longestDisk_bytes", it->longest_disk, it->given_disk);
+        put_need(out, "intake_bps", it->unrated == nullptr ? it->intake : unknown, it->given_intake,
+                 needs->reserve_ppm);
+        put_need(out, "usualDisk_bytes", it->unrated == nullptr ? it->usual_disk : unknown,
+                 it->given_disk, needs->reserve_ppm);
+        put_need(out, "longestDisk_bytes", it->unrated == nullptr ? it->longest_disk : unknown,
+                 it->given_disk, needs->reserve_ppm);
+        put_time(out, "merge_us", it->unrated == nullptr ? it->merge_time : 0);
+        cs_json_text(out, "withoutBitRate", it->unrated);
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");
@@ -136,7 +218,9 @@ void cs_needs_json(struct cs_text *out, const struct cs_failover_needs *needs)
     for (size_t i = 0; i < needs->n_links; i++) {
         cs_json_begin(out, nullptr, "{");
         cs_json_text(out, "name", needs->links[i].name);
-        put_need(out, "bandwidth_bps", needs->links[i].bandwidth, needs->links[i].given);
+        put_need(out, "bandwidth_bps", needs->links[i].bandwidth, needs->links[i].given,
+                 needs->reserve_ppm);
+        put_time(out, "catchUp_us", needs->links[i].catch_up);
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]}");

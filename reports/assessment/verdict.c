@@ -121,6 +121,9 @@ static const char *say_state(const struct cs_assessment_summary *summary,
                               : met < cs_count_targets(assessment) ? CS_T_ASSESS_MEETS_SOME
                               : met == 1                           ? CS_T_ASSESS_MEETS_ONE
                                                                    : CS_T_ASSESS_MEETS_ALL;
+    if (lead->limit_verdicts[CS_BEFORE]->all.lacks_bit_rate) {
+        return say(summary, CS_T_ASSESS_NO_BIT_RATE, lead, met);
+    }
     return say(summary, cs_is_loss_unknown(lead, CS_BEFORE) ? CS_T_ASSESS_UNKNOWN : text, lead,
                met);
 }
@@ -241,6 +244,7 @@ static const char *say_outlook(const struct cs_assessment_summary *summary)
     const struct cs_assessment *assessment = summary->assessment;
     const struct cs_document *words = summary->words;
     if (assessment->verdict == CS_ASSESS_UNDECIDED &&
+        !summary->target_limits.list->limit_verdicts[CS_AFTER]->all.lacks_bit_rate &&
         cs_count_target_limits(assessment, assessment->after.combination, CS_TARGET_UNDECIDED) >
             0) {
         return cs_doc_fixed(words, cs_is_loss_unknown(summary->target_limits.list, CS_AFTER)

@@ -86,7 +86,7 @@ static void add_gaps(const struct cs_story *story, const struct cs_served *recor
     gaps->any_card = gaps->any_card || card > 0;
     const struct cs_takeovers takeovers = cs_takeovers_of(story, recording);
     for (size_t i = 0; i < takeovers.count; i++) {
-        gaps->overwrites = gaps->overwrites || takeovers.list[i].full != nullptr;
+        gaps->overwrites = gaps->overwrites || takeovers.list[i].lost > 0;
     }
     for (size_t i = 0; i < recording->n_outages; i++) {
         const struct cs_outage *it = &recording->outages[i];

@@ -21,7 +21,9 @@ static const char *say_time(const struct cs_story *story, double seconds)
 
 static double needed_bytes(const struct cs_story *story, const struct cs_takeover *it)
 {
-    return it->write_rate * (double)(cs_takeover_end(story, it) - it->began->t_us) / CS_SECOND;
+    const double alone = it->write_rate * (double)(cs_takeover_end(story, it) - it->began->t_us) /
+                         CS_SECOND;
+    return it->disk > alone ? it->disk : alone;
 }
 
 static bool is_worse(const struct cs_story *story, const struct cs_takeover *a,
@@ -29,9 +31,8 @@ static bool is_worse(const struct cs_story *story, const struct cs_takeover *a,
 {
     return a->cameras - a->taken != b->cameras - b->taken
                ? a->cameras - a->taken > b->cameras - b->taken
-           : cs_overwritten(story, a) != cs_overwritten(story, b)
-               ? cs_overwritten(story, a) > cs_overwritten(story, b)
-               : needed_bytes(story, a) > needed_bytes(story, b);
+           : a->lost != b->lost ? a->lost > b->lost
+                                : needed_bytes(story, a) > needed_bytes(story, b);
 }
 
 static void say_cameras(const struct cs_story *story, const struct cs_takeover *it,
@@ -51,7 +52,20 @@ static void say_cameras(const struct cs_story *story, const struct cs_takeover *
     }
 }
 
-static void say_takeover(const struct cs_story *story, const struct cs_takeover *it,
+static void say_merge(const struct cs_story *story, const struct cs_takeover *it,
+                      struct cs_text *out)
+{
+    if (it->is_merge_stalled) {
+        SAY(CS_T_CAPACITY_MERGE_STALLS, {"name", cs_machine_name_of(story, it->standby)});
+    } else if (it->merge != nullptr && (it->merged != nullptr || it->merge->has_value)) {
+        SAY(CS_T_CAPACITY_MERGE,
+            {"span", cs_span_text(story, it->merged != nullptr ? it->merged->t_us - it->merge->t_us
+                                                               : it->merge->value)});
+    }
+}
+
+/* `disk`: the most bytes that its standby has needed. */
+static void say_takeover(const struct cs_story *story, const struct cs_takeover *it, double disk,
                          struct cs_text *out)
 {
     struct cs_arena *arena = story->arena;
@@ -61,20 +75,20 @@ static void say_takeover(const struct cs_story *story, const struct cs_takeover 
     SAY(it->ended == nullptr ? CS_T_CAPACITY_NEEDS : CS_T_CAPACITY_NEEDED,
         {"server", cs_machine_name_of(story, it->recorder)},
         {"rate", cs_say_rate(arena, (double)it->bit_rate * (double)it->cameras)},
-        {"size", cs_say_bytes(arena, it->ended == nullptr ? it->write_rate * CS_DAY / CS_SECOND
-                                                          : needed_bytes(story, it))});
+        {"size",
+         cs_say_bytes(arena, it->ended == nullptr ? it->write_rate * CS_DAY / CS_SECOND : disk)});
     say_cameras(story, it, out);
-    if (it->full != nullptr) {
+    if (it->destroyed != nullptr) {
+        SAY(CS_T_CAPACITY_DESTROYED, {"name", name}, {"lost", cs_span_text(story, it->lost)});
+    } else if (it->full != nullptr) {
         SAY(CS_T_CAPACITY_FULL, {"name", name}, {"size", cs_say_bytes(arena, size)},
             {"span", cs_span_text(story, it->full->t_us - it->began->t_us)},
-            {"lost", cs_span_text(story, cs_overwritten(story, it))});
+            {"lost", cs_span_text(story, it->lost)});
     } else if (it->ended == nullptr && size > 0 && written > 0) {
         SAY(CS_T_CAPACITY_LASTS, {"name", name}, {"size", cs_say_bytes(arena, size)},
             {"span", say_time(story, size / written)});
     }
-    if (it->merge != nullptr) {
-        SAY(CS_T_CAPACITY_MERGE, {"span", cs_span_text(story, it->merge->value)});
-    }
+    say_merge(story, it, out);
 }
 
 /* The share of the cameras that no standby has recorded during the gap. */
@@ -136,6 +150,39 @@ static bool assumes_room(const struct cs_story *story)
     return false;
 }
 
+static double most_needed(const struct cs_story *story, const struct cs_outages *outages,
+                          const char *standby)
+{
+    double most = 0;
+    for (const struct cs_served *it = outages->served; it < outages->served + outages->count;
+         it++) {
+        const struct cs_takeovers all = cs_is_client(it, CS_CLIENT_RECORDING)
+                                            ? cs_takeovers_of(story, it)
+                                            : (struct cs_takeovers){};
+        for (size_t i = 0; i < all.count; i++) {
+            const double bytes = needed_bytes(story, &all.list[i]);
+            most = cs_same_text(all.list[i].standby, standby) && bytes > most ? bytes : most;
+        }
+    }
+    return most;
+}
+
+/* The first recording with a gap whose cards hold more than their link lets through. */
+static void say_slow_cards(const struct cs_story *story, const struct cs_outages *outages,
+                           struct cs_text *out)
+{
+    for (const struct cs_served *it = outages->served; it < outages->served + outages->count;
+         it++) {
+        const char *id = cs_is_client(it, CS_CLIENT_RECORDING) ? it->told->container : nullptr;
+        if (it->n_outages > 0 && cs_capacity_of(story, id, "CardTime") > 0) {
+            const cs_time fetched = cs_edge_storage_of(story, id);
+            SAY(fetched == 0 ? CS_T_CAPACITY_FETCH_NEVER : CS_T_CAPACITY_FETCH_SLOW,
+                {"server", cs_machine_name_of(story, id)}, {"span", cs_span_text(story, fetched)});
+            return;
+        }
+    }
+}
+
 const char *cs_capacity_text(const struct cs_story *story, const struct cs_outages *outages,
                              bool is_judged)
 {
@@ -155,15 +202,16 @@ const char *cs_capacity_text(const struct cs_story *story, const struct cs_outag
         intake += all.count > 0 ? (double)all.list->bit_rate * (double)all.list->cameras : 0;
     }
     if (worst != nullptr) {
-        say_takeover(story, worst, out);
+        say_takeover(story, worst, most_needed(story, outages, worst->standby), out);
     }
     if (count > 1) {
         SAY(CS_T_CAPACITY_ALL, {"count", cs_say_whole(story->arena, count)},
             {"rate", cs_say_rate(story->arena, intake)});
     }
+    say_slow_cards(story, outages, out);
     say_retrieval(story, outages, out);
     if (is_judged && !story->is_real &&
-        (worst == nullptr || (worst->full == nullptr && worst->taken == worst->cameras)) &&
+        (worst == nullptr || (worst->lost == 0 && worst->taken == worst->cameras)) &&
         assumes_room(story)) {
         SAY(CS_T_CAPACITY_ASSUMED, {"name", ""});
     }

@@ -7,6 +7,7 @@
 #include "sim/base/amounts.h"
 #include "study/advice/finders.h"
 #include "study/advice/prices.h"
+#include "study/evaluation/needs.h"
 
 /* A card of 256 GB holds 142 h at 4 Mbit/s (X237). */
 #define CARD_HOLDS      CS_LONG_REPAIR
@@ -163,7 +164,9 @@ bool cs_propose_edge_storage(const struct cs_evidence *e, int place, struct cs_c
                                                       .name = cs_server_names_text(e, &servers)});
     if (rate > 0) {
         c->drawback = CS_T_ADVICE_EDGE_STORAGE_SIZED_BUT;
-        c->words.name = cs_say_bytes(e->arena, (double)rate / 8 * CARD_HOLDS / CS_SECOND);
+        c->words.name = cs_say_bytes(
+            e->arena,
+            cs_size_to_order((double)rate / 8 * CARD_HOLDS / CS_SECOND, design->reserve_ppm));
     }
     c->detail = cs_arena_printf(e->arena, "%d", c->purchases);
     return servers.count > 0;

@@ -6,16 +6,6 @@
 #include "study/advice/finders.h"
 #include "study/evaluation/failures/takeovers.h"
 
-/* Two digits, and never less: what is bought has a round size. */
-static double rounded_up(double value)
-{
-    double unit = 1;
-    while (value > 100 * unit) {
-        unit *= 10;
-    }
-    return ceil(value / unit) * unit;
-}
-
 /* Most designs give no size, and simulating their takeovers would be in vain. */
 static bool has_sizes(const struct cs_design *design, bool of_links)
 {
@@ -51,11 +41,13 @@ struct sizes {
     double intake, disk;
 };
 
-static struct sizes sizes_for(const struct cs_standby_need *it)
+static struct sizes sizes_for(const struct cs_standby_need *it, int32_t reserve)
 {
     return (struct sizes){
-        is_short(it->given_intake, it->intake) ? rounded_up(it->intake.value) : 0,
-        is_short(it->given_disk, it->longest_disk) ? rounded_up(it->longest_disk.value) : 0};
+        is_short(it->given_intake, it->intake) ? cs_size_to_order(it->intake.value, reserve) : 0,
+        is_short(it->given_disk, it->longest_disk)
+            ? cs_size_to_order(it->longest_disk.value, reserve)
+            : 0};
 }
 
 static void enlarge(struct cs_arena *arena, const char *standby, struct sizes sizes,
@@ -100,7 +92,7 @@ bool cs_propose_standby_size(const struct cs_evidence *e, int place, struct cs_c
     bool differ = false;
     for (size_t k = 0; k < needs.n_standbys; k++) {
         const struct cs_standby_need *it = &needs.standbys[k];
-        const struct sizes sizes = sizes_for(it);
+        const struct sizes sizes = sizes_for(it, needs.reserve_ppm);
         for (size_t i = 0; i < it->count && sizes.intake + sizes.disk > 0; i++) {
             if (place == 1 && !needs.takes_over[it->components[i]]) {
                 c->is_makeshift = true;
@@ -130,8 +122,8 @@ bool cs_propose_bandwidth(const struct cs_evidence *e, int place, struct cs_cand
     double most = 0;
     for (size_t i = 0; i < needs.n_links; i++) {
         const struct cs_link_need *it = &needs.links[i];
-        if (is_short(it->given, it->bandwidth)) {
-            const double rate = rounded_up(it->bandwidth.value);
+        if (is_short(it->given, it->bandwidth) || (it->given > 0 && it->catch_up == CS_NEVER)) {
+            const double rate = cs_size_to_order(it->bandwidth.value, needs.reserve_ppm);
             cs_candidate_set(e->arena, c, cs_as_json(e->arena, cs_say_rate(e->arena, rate)),
                              "FaultDomains[%s].Bandwidth", it->name);
             names = names == nullptr ? it->name

@@ -360,10 +360,15 @@ static const char *say_premises(const struct cs_ends *ends)
 {
     const struct cs_judged_limits *target_limits = &ends->search->evaluator->target_limits;
     const char *all = nullptr;
-    for (size_t g = 0; g < target_limits->count; g++) {
-        const char *it = cs_target_premise(target_limits, g,
-                                           ends->after->evaluation->scenario->design,
-                                           &ends->after->combination->limit_verdicts[g]);
+    for (size_t i = 0; i < 2 * target_limits->count; i++) {
+        const size_t g = i / 2;
+        const bool is_after = i % 2 == 1;
+        const struct cs_confirmed *end = is_after ? ends->after : ends->before;
+        const struct cs_limit_verdict *verdict = &end->combination->limit_verdicts[g];
+        const char *it = is_after || verdict->result == CS_TARGET_MISSED
+                             ? cs_target_premise(target_limits, g,
+                                                 end->evaluation->scenario->design, verdict)
+                             : nullptr;
         if (it != nullptr && (all == nullptr || strstr(all, it) == nullptr)) {
             all = all == nullptr ? it : cs_arena_printf(ends->search->arena, "%s %s", all, it);
         }

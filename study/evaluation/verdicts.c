@@ -13,6 +13,7 @@
 #include "models/design/capacity.h"
 #include "models/design/protection.h"
 #include "models/design/workstations.h"
+#include "models/sql/data_places.h"
 #include "study/evaluation/failures/screen.h"
 #include "study/evaluation/failures/table.h"
 #include "study/evaluation/failures/takeovers.h"
@@ -34,6 +35,22 @@ struct cs_judged cs_judged_new(struct cs_arena *arena, const struct cs_judged_li
     return judged;
 }
 
+/* What isn't known isn't met. */
+static void withhold(const struct cs_subject *subject, struct cs_limit_verdict *verdict)
+{
+    if (subject->target == nullptr || !subject->target->lacks_bit_rate) {
+        return;
+    }
+    for (int type = 0; type <= CS_AFTER_TYPES; type++) {
+        struct cs_failure_verdict *it = type < CS_AFTER_TYPES ? &verdict->after[type]
+                                                              : &verdict->all;
+        it->lacks_bit_rate = it->result == CS_TARGET_MET ||
+                             (it == &verdict->all && verdict->result == CS_TARGET_MET);
+        it->result = it->result == CS_TARGET_MET ? CS_TARGET_UNDECIDED : it->result;
+    }
+    verdict->result = verdict->result == CS_TARGET_MET ? CS_TARGET_UNDECIDED : verdict->result;
+}
+
 void cs_judge_by_years(const struct cs_judged_limits *limits, const struct cs_causes *causes,
                        struct cs_limit_verdict *verdicts)
 {
@@ -49,6 +66,7 @@ void cs_judge_by_years(const struct cs_judged_limits *limits, const struct cs_ca
             .judged_us = it->judged_us[period].value,
             .result = cs_result_of_downtime(it->judged_us[period],
                                             (double)limits->list[g].allowed)};
+        withhold(&limits->subjects[limits->list[g].subject], &verdicts[g]);
     }
 }
 
@@ -553,6 +571,7 @@ static void judge_outages(struct cs_arena *arena, const struct cs_judged_limits 
             count = mark_recordings(arena, search, &limits->subjects[target_limit->subject],
                                     target_limit, marks, count);
             judge(arena, limits, g, marks, count, judged);
+            withhold(&limits->subjects[target_limit->subject], &judged.limit_verdicts[g]);
             judged.limit_verdicts[g].operators_lost = operators_lost(
                 search, &limits->subjects[target_limit->subject], target_limit);
         }
@@ -697,6 +716,16 @@ const char *cs_target_premise(const struct cs_judged_limits *limits, size_t targ
     if (verdict->result == CS_TARGET_MISSED && verdict->all.overwrites) {
         return texts[CS_T_CAPACITY_OVERWRITES];
     }
+    const struct cs_service_target *target = cs_target_of(design, service);
+    if (limits->tests[target_limit] == CS_TEST_BACKUPS && verdict->all.value > 0) {
+        const enum cs_replica_lag lag = cs_replica_lag_of(design, target);
+        if (lag == CS_LAG_ENDLESS && verdict->result == CS_TARGET_MISSED) {
+            return texts[CS_T_CAPACITY_BEHIND];
+        }
+        if (lag == CS_LAG_ASSUMED && verdict->result == CS_TARGET_MET) {
+            return texts[CS_T_CAPACITY_LAG];
+        }
+    }
     if (verdict->result == CS_TARGET_MET &&
         assumes_capacity(design, &limits->subjects[limits->list[target_limit].subject])) {
         return texts[CS_T_CAPACITY_ASSUMED];
@@ -705,8 +734,7 @@ const char *cs_target_premise(const struct cs_judged_limits *limits, size_t targ
         verdict->all.value == 0) {
         return nullptr;
     }
-    return cs_has_unplaced_backups(design, cs_target_of(design, service))
-               ? texts[CS_T_WEAK_LOSS_NO_PLACE]
+    return cs_has_unplaced_backups(design, target)         ? texts[CS_T_WEAK_LOSS_NO_PLACE]
            : cs_count_domains(design, CS_DOMAIN_SITE) == 0 ? texts[CS_T_WEAK_LOSS_NO_SITE]
                                                            : nullptr;
 }

@@ -69,6 +69,11 @@ static bool can_happen(const struct cs_listing *l, const struct cs_design_part *
         !cs_verb_is_for(action->verb, design->components[action->component].type)) {
         return false;
     }
+    if (action->verb ==
+        CS_V_FAIL_VIDEO_STORAGE) { /* only video of a known size is followed there */
+        return design->xprotect.has_bit_rates ||
+               design->components[action->component].type == CS_C_RECORDING_SERVER;
+    }
     if (action->verb == CS_V_STOP_SERVICE) {
         enum cs_component_id type = design->components[action->component].type;
         return cs_component_types[type].service_name[0] != '\0';

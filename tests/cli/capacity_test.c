@@ -26,7 +26,8 @@ Test(capacity, a_bit_rate_alone_says_what_to_buy)
         APART
         "@ assess d.json --json | jq -c '.capacity | (.standbys[] | [.names[0], "
         ".intake_bps.needed, .longestDisk_bytes.needed, .usualDisk_bytes.takeover_us / 36e8 | "
-        "if type == \"number\" then floor else . end]), (.links[] | [.name, .bandwidth_bps[]])'",
+        "if type == \"number\" then floor else . end]), (.links[] | [.name, .bandwidth_bps.needed, "
+        ".bandwidth_bps.failure])'",
         0,
         "[\"SB\",800000000,17280000000000,34]\n[\"SA\",480000000,10368000000000,34]\n"
         "[\"North\",1280000000,\"Room failure (North)\"]\n"
@@ -173,9 +174,9 @@ Test(capacity, advice_gives_no_common_size_to_standbys_that_need_different_ones)
 {
 #define ADVICE "@ assess e.json --list --width 900"
     expect_has(APART WITH("--standby-intake '100 Mbit/s'" LOSS) ADVICE, 0,
-               "to what each needs, at most 800 Mbit/s");
+               "to what each needs, at most 960 Mbit/s");
     expect_lacks("rm d.json e.json; " SHARED WITH("--standby-intake '100 Mbit/s'" LOSS) ADVICE, 0,
-                 "to 800 Mbit/s", "what each needs");
+                 "to 960 Mbit/s", "what each needs");
 }
 
 /* After a single failure, only the first standby of the pool takes over. */
@@ -187,7 +188,7 @@ Test(capacity, each_standby_of_a_pool_gets_the_disk_for_its_largest_server)
         "@ init design d.json --recorders t.csv" LOSS " >notes; "
         "@ assess d.json --save e.json >o; "
         "jq -c '[.XProtect.Components[].VideoStorage // empty]' e.json",
-        0, "[\"18 TB\",\"18 TB\"]\n");
+        0, "[\"21 TB\",\"21 TB\"]\n");
 }
 
 Test(capacity, a_budget_that_is_too_small_for_all_standbys_enlarges_the_first)
@@ -200,8 +201,8 @@ Test(capacity, a_budget_that_is_too_small_for_all_standbys_enlarges_the_first)
     "@ assess e.json --years 100 --price standby-size=3000 --details --width 900 --budget " budget \
     " --save " budget ".json >o; "                                                                 \
     "jq -c '[.XProtect.Components[].MaxIntake // empty]' " budget ".json"
-    expect_is(FOR("6000"), 0, "[\"800 Mbit/s\",\"800 Mbit/s\"]\n");
-    expect_is(FOR("4000"), 0, "[\"800 Mbit/s\",\"100 Mbit/s\"]\n");
+    expect_is(FOR("6000"), 0, "[\"960 Mbit/s\",\"960 Mbit/s\"]\n");
+    expect_is(FOR("4000"), 0, "[\"960 Mbit/s\",\"100 Mbit/s\"]\n");
     expect_lacks("cat o", 0, "The other standbys stay too small", "out of reach");
 }
 

@@ -106,8 +106,10 @@
     AWAY STEPS_IN("30", "S")
 #define OF_TAKEOVER(t, what) t " note client/Recording~component/S~~~" what "\n"
 #define TAKES(count)         OF_TAKEOVER("30", "cameras taken over~" count)
-#define MERGES                                                                                     \
-    "40 link component/S~component/Recording Server~~~releases\n" OF_TAKEOVER("40", "merge begins")
+#define RECORDS_ALL          OF_TAKEOVER("30", "video held~0") TAKES("10")
+#define RELEASES(bytes)                                                                            \
+    "40 link component/S~component/Recording Server~~~releases\n" OF_TAKEOVER("40", "video held~" bytes)
+#define MERGES(rate) RELEASES("10000000") OF_TAKEOVER("40", "merge rate~" rate)
 #define CAMERAS      "0 link cluster/C~network/Storage~~~cameras-on\n"
 #define CAMERAS_FAIL "10 fault network/Storage~~~~FailNetwork\n"
 #define NO_STORAGE   "10 fault component/Recording Server~~~~FailVideoStorage\n"
@@ -442,13 +444,17 @@ const struct claim claims_guide[] = {
          TAKES("5"),
      TAKES("5"), TAKES("6"), 60},
     {"GUIDE-P19-FULL", TWO,
-     SIZED("VideoStorage", "20000000") TAKES("10") OF_TAKEOVER("50", "standby full"),
-     OF_TAKEOVER("50", "standby full"), "", 60},
+     SIZED("VideoStorage", "20000000") RECORDS_ALL OF_TAKEOVER("50", "standby full~1000000"),
+     OF_TAKEOVER("50", "standby full~1000000"), "", 60},
     {"GUIDE-P19-FULL", TWO,
-     SIZED("VideoStorage", "20000000") TAKES("10") OF_TAKEOVER("50", "standby full"),
+     SIZED("VideoStorage", "20000000") RECORDS_ALL OF_TAKEOVER("50", "standby full~1000000"),
      "50 note", "49 note", 60},
-    {"GUIDE-P19-MERGE", TWO,
-     SIZED("MergeRate", "8000000") TAKES("10") MERGES OF_TAKEOVER("50", "merge ends"),
+    {"GUIDE-P19-MERGE", TWO, SIZED("MergeRate", "8000000") RECORDS_ALL MERGES("8000000"),
+     "merge rate~8000000", "merge rate~9000000", 60},
+    {"GUIDE-P19-CONSERVED", TWO, SIZED("MergeRate", "8000000") RECORDS_ALL RELEASES("10000000"),
+     "held~10000000", "held~9000000", 60},
+    {"GUIDE-P19-CONSERVED", TWO,
+     SIZED("MergeRate", "8000000") RECORDS_ALL MERGES("8000000") OF_TAKEOVER("50", "merge ends~0"),
      "50 note", "49 note", 60},
     {"GUIDE-P7-REACH", TWO, SOFTWARE ROOMS WATCHER CUT("10") UNREACHED, UNREACHED, "", 60},
     {"GUIDE-P19-TAKEOVER", TWO, SOFTWARE STANDBY("S") AWAY STEPS_IN("85", "S"), STEPS_IN("85", "S"),

@@ -176,12 +176,12 @@ static const struct mistake in_designs[] = {
      "d.json:3:12: $.Nodes[0].name: \"name\" is not a member of a node. Did you mean \"Name\"?\n"},
     {"a member that begins with slashes", "\"Title\": \"T\"", "\"//\": \"T\"", nullptr, nullptr,
      "d.json:1:2: $[\"//\"]: \"//\" is not a member of a design. Members: $schema, Title, Cluster, "
-     "Nodes, Networks, Storage, Quorum, Groups, \xe2\x80\xa6 and 22 more.\n"},
+     "Nodes, Networks, Storage, Quorum, Groups, \xe2\x80\xa6 and 23 more.\n"},
     {"a member with control characters", "\"Title\": \"T\"", "\"Ti\\u001b[31mtle\": \"T\"", nullptr,
      nullptr,
      "d.json:1:2: $[\"Ti\\u001b[31mtle\"]: \"Ti\\u001b[31mtle\" is not a member of a design. "
      "Members: $schema, Title, Cluster, Nodes, Networks, Storage, Quorum, Groups, \xe2\x80\xa6 and "
-     "22 more.\n"},
+     "23 more.\n"},
     {"a description that is no text", "\"Title\": \"T\"", "\"Description\": 1", nullptr, nullptr,
      "d.json:1:17: $.Description: Found 1, expected text in quotes.\n"},
     {"an empty name", "\"Name\": \"N2\"", "\"Name\": \"\"", nullptr, nullptr,
@@ -595,7 +595,7 @@ static const struct {
     {"an unknown root", "Clustr.SameSubnetDelay=1000",
      "--set 1:1:1: \"Clustr\" is not a member of a design or scenario. Did you mean \"Cluster\"? "
      "Members: Cluster, Nodes, Networks, Storage, Quorum, Groups, Title, until, \xe2\x80\xa6 and "
-     "30 more.\n"},
+     "31 more.\n"},
     {"an unknown element", "Groups[g2].Priority=1000",
      "--set 1:1:8: The list has no element \"g2\". Elements: G, H.\n"},
     {"an unknown property", "Cluster.SameSubnetDelai=1000",

@@ -113,7 +113,7 @@ export const RECORDING: readonly Question[] = [
     amount(
         'bandwidth',
         'Bandwidth between the places',
-        'What is free for video, such as 1 Gbit/s.',
+        'What is free for video and database logs, such as 1 Gbit/s.',
     ),
 ];
 

@@ -136,6 +136,10 @@ static enum cs_fixed_text headline_of_limit(const struct target *target)
     if (target->limit_verdict == CS_AVAILABILITY_UNTESTED) {
         return CS_T_SIZE_UNTESTED_HEAD;
     }
+    if (target->limit_verdict == CS_AVAILABILITY_UNDECIDED &&
+        target->service->target.lacks_bit_rate) {
+        return CS_T_SIZE_UNDECIDED_BIT_RATE;
+    }
     if (target->limit_verdict == CS_AVAILABILITY_UNDECIDED) {
         return cs_limit_in(target->service, target->kind)->is_judged ? CS_T_SIZE_UNDECIDED_BACKUPS
                                                                      : CS_T_SIZE_UNJUDGED;

@@ -440,6 +440,7 @@ void cs_review_design(struct cs_review *review, const struct cs_json *json, cons
     cs_check_pair(&c);
     cs_check_xprotect(&c);
     cs_check_recorders(&c);
+    cs_check_sizes(&c);
     if (design->unknown[CS_UNKNOWN_RECORDING_SERVERS]) {
         cs_applies(&c, CS_K_XP_FAILOVER_RECORDER);
     }

@@ -95,6 +95,7 @@ void cs_check_replicas(struct cs_checking *c);
 void cs_check_pair(struct cs_checking *c);
 void cs_check_xprotect(struct cs_checking *c);
 void cs_check_recorders(struct cs_checking *c);
+void cs_check_sizes(struct cs_checking *c);
 void cs_check_registration(struct cs_checking *c);
 void cs_check_accounts(struct cs_checking *c);
 void cs_check_names(struct cs_checking *c);

@@ -122,6 +122,8 @@ static void choose_pair(struct maker *m)
 void cs_random_scenario_of_kind(struct cs_text *out, uint64_t seed, unsigned kind)
 {
     struct maker m = {.stream = cs_stream_named(seed, 0, "random"),
+                      .sizes = cs_stream_named(seed, 0, "sizes"),
+                      .has_sizes = seed % 4 != 0,
                       .soft = cs_stream_named(seed, 0, "random/software"),
                       .out = out};
     bool has_pair = (kind & CS_RANDOM_PAIR) != 0;

@@ -155,6 +155,9 @@ static void put_domains(struct maker *m)
             cs_text_printf(m->out, ", \"Capacity\": %d", capacity > 0 ? capacity : 1);
         }
         put(m, p->type[i] <= CS_DOMAIN_ROOM && i % 4 != 3 ? ", \"Routes\": 2" : "");
+        if (p->type[i] <= CS_DOMAIN_ROOM && m->software) {
+            put_size(m, "Bandwidth", 900, " Mbit/s");
+        }
         put(m, i + 1 == p->domains ? "}]" : "}");
     }
 }

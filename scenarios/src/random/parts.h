@@ -93,6 +93,8 @@ struct done {
 /* What was generated so far, as far as later parts refer to it. */
 struct maker {
     struct cs_stream stream, soft; /* soft: of the software, so that the cluster stays the same */
+    struct cs_stream sizes; /* of video and links, so that all else stays the same without them */
+    bool has_sizes;
     struct cs_text *out;
     struct swarm swarm;
     /* It may have infrastructure, pools of standbys, other resource types and Windows Server 2025.
@@ -148,6 +150,15 @@ static inline bool is_recovery(const struct maker *m, cs_time at)
 static inline bool chance(struct maker *m, unsigned percent)
 {
     return below(m, 100) < percent;
+}
+
+/* Puts the member, in two of three scenarios with sizes, with 1 to `most` of the unit. */
+static inline void put_size(struct maker *m, const char *member, uint64_t most, const char *unit)
+{
+    if (m->has_sizes && cs_stream_below(&m->sizes, 3) > 0) {
+        cs_text_printf(m->out, ", \"%s\": \"%d%s\"", member,
+                       1 + (int)cs_stream_below(&m->sizes, most), unit);
+    }
 }
 
 static inline void put(struct maker *m, const char *text)

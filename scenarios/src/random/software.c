@@ -165,6 +165,10 @@ static void put_recorder(struct maker *m, const struct protection *p, int record
     }
     if (p->has_cameras) {
         cs_text_printf(m->out, ", \"Cameras\": %d", (int)below(m, 300));
+        if (m->has_sizes) {
+            cs_text_printf(m->out, ", \"BitRate\": \"%d Mbit/s\"", 1 + recorder);
+        }
+        put_size(m, "RecordedShare", 100, "%");
         if (chance(m, 50)) {
             cs_put_one(m, "Area", "Area", (int)below(m, 2));
         }
@@ -190,6 +194,11 @@ static void put_standby(struct maker *m, const struct protection *p, int standby
         }
     }
     put(m, any ? "]" : "");
+    if (p->has_cameras) { /* disks that are full within minutes */
+        put_size(m, "VideoStorage", 10, " GB");
+        put_size(m, "MaxIntake", 900, " Mbit/s");
+        put_size(m, "MergeRate", 400, " Mbit/s");
+    }
 }
 
 static void put_groups(struct maker *m, const struct protection *p)

@@ -174,6 +174,7 @@ bool cs_override_has_root(struct cs_reader *reader, const struct cs_override *ov
                                         "RepairCrews",
                                         "OperatorReaction",
                                         "ForcingDelay",
+                                        "Reserve",
                                         "TakeoverFailure",
                                         "UpdateTime",
                                         "Targets",

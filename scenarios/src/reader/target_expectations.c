@@ -63,10 +63,16 @@ void cs_target_find_data(struct cs_arena *arena, const struct cs_design *design,
     target->databases = CS_NEW_ARRAY(arena, const char *, (size_t)sql->n_databases + 1);
     if (strncmp(target->subject, "client/", strlen("client/")) == 0) {
         const struct keeper *keeper = keeper_of(name);
+        const struct cs_component *recorder = cs_recorder_of_service(design, target->subject);
+        const char *live = cs_client_types[CS_CLIENT_VIDEO].name;
+        for (const struct cs_component *it = design->components;
+             it < design->components + design->n_components; it++) {
+            target->lacks_bit_rate |= it->recorder.lacks_bit_rate &&
+                                      (it == recorder || strncmp(name, live, strlen(live)) == 0);
+        }
         if (keeper != nullptr) {
             add_databases(arena, design, keeper, target);
             target->unstored = keeper->unstored;
-            const struct cs_component *recorder = cs_recorder_of_service(design, target->subject);
             target->edge_storage = recorder == nullptr ? 0 : recorder->recorder.edge_storage;
             target->survives_site = cs_count_domains(design, CS_DOMAIN_SITE) > 1 &&
                                     (recorder == nullptr ||

@@ -2,9 +2,11 @@
 #include "study/evaluation/failures/takeovers.h"
 
 #include <inttypes.h>
+#include <math.h>
 #include <string.h>
 
 #include "campaign/takeovers.h"
+#include "language/english/findings.h"
 #include "models/xprotect/capacity.h"
 #include "sim/base/map.h"
 #include "vocabulary/capacity.h"
@@ -133,6 +135,16 @@ cs_time cs_most_overwritten(const struct cs_design *design, const struct cs_sing
 
 /* ---- Needs ---- */
 
+double cs_size_to_order(double need, int32_t reserve_ppm)
+{
+    const double value = need + need * reserve_ppm / 1e6;
+    double unit = 1;
+    while (value > 100 * unit) {
+        unit *= 10;
+    }
+    return ceil(value / unit) * unit;
+}
+
 /* By component: the highest bit rate that a standby may receive, even after several failures. */
 static int64_t *largest_intakes(struct cs_arena *arena, const struct cs_design *design)
 {
@@ -209,18 +221,107 @@ static void keep_title(struct cs_arena *arena, struct cs_need *need)
     need->failure = cs_arena_strdup(arena, need->failure);
 }
 
+/* `by_domain`: what takeovers need; nullptr: there are none. Cards are fetched in time only if the
+ * link can carry their video twice. */
 static void add_links(struct cs_arena *arena, const struct cs_design *design,
                       const struct cs_link_need *by_domain, struct cs_failover_needs *needs)
 {
-    struct cs_link_need *links = CS_COPY_ARRAY(arena, by_domain,
-                                               (size_t)design->infrastructure.n_domains);
-    needs->links = links;
+    struct cs_link_need *links = nullptr;
     for (int d = 0; d < design->infrastructure.n_domains; d++) {
         const struct cs_domain *domain = &design->infrastructure.domains[d];
-        if (links[d].bandwidth.value > 0) {
-            keep_title(arena, &links[d].bandwidth);
-            links[needs->n_links++] = (struct cs_link_need){domain->name, links[d].bandwidth,
-                                                            domain->bandwidth};
+        struct cs_link_need it = {.name = domain->name, .given = domain->bandwidth};
+        struct cs_link_load logged = {};
+        it.bandwidth = by_domain == nullptr ? it.bandwidth : by_domain[d].bandwidth;
+        for (enum cs_crossing direction = 0; direction < CS_DIRECTIONS; direction++) {
+            const struct cs_link_load load = cs_link_load_of(design, d, direction);
+            const double usual = (double)(load.video + load.log + load.carded);
+            const enum cs_fixed_text why = load.carded > 0 ? CS_T_FINDING_FETCHING
+                                                           : CS_T_FINDING_NO_FAILURE;
+            it.bandwidth = usual > it.bandwidth.value
+                               ? (struct cs_need){usual, cs_languages[0]->texts[why], 0}
+                               : it.bandwidth;
+            logged = load.log > logged.log ? load : logged;
+        }
+        if (it.bandwidth.value > 0) {
+            const double line = it.given > 0
+                                    ? (double)it.given
+                                    : cs_size_to_order(it.bandwidth.value, design->reserve_ppm);
+            const double spare = line - (double)(logged.video + logged.log);
+            const double time = CS_LINK_PAUSE * (double)logged.log / (spare > 0 ? spare : 1);
+            it.catch_up = logged.log > 0 && (spare <= 0 || time > CS_YEAR) ? CS_NEVER
+                                                                           : (cs_time)time;
+            keep_title(arena, &it.bandwidth);
+            CS_APPEND(arena, links, needs->n_links) = it;
+        }
+    }
+    needs->links = links;
+}
+
+/* What limits the merge from the standby to the recording server; 0: nothing. */
+static int64_t merge_rate_of(const struct cs_design *design, int standby, int recorder)
+{
+    const int64_t own = design->components[standby].size.merge_rate;
+    const int64_t link = cs_spare_between(design, cs_component_domain(design, standby),
+                                          cs_component_domain(design, recorder));
+    return own > 0 && own < link ? own : link == INT64_MAX ? 0 : link > 0 ? link : 1;
+}
+
+static void add_merge(const struct cs_design *design, const struct cs_single_takeover *it,
+                      int standby, struct cs_standby_need *kind)
+{
+    const struct cs_recorder *recorder = &design->components[it->recorder].recorder;
+    const int64_t rate = merge_rate_of(design, standby, it->recorder);
+    const double time = rate == 0 ? 0
+                                  : 8 * cs_write_rate(recorder, recorder->cameras) *
+                                        (double)it->longest / (double)rate;
+    if (time > (double)kind->merge_time && kind->merge_time != CS_NEVER) {
+        kind->merge_time = time < 10 * (double)CS_YEAR ? (cs_time)time : CS_NEVER;
+        kind->merge_rate = rate;
+    }
+}
+
+/* Whether the user has given any size, of which the others then follow. */
+static bool is_sized(const struct cs_design *design)
+{
+    bool is = design->xprotect.has_bit_rates;
+    for (int d = 0; d < design->infrastructure.n_domains; d++) {
+        is = is || design->infrastructure.domains[d].bandwidth > 0;
+    }
+    for (int d = 0; d < design->sql.n_databases; d++) {
+        is = is || design->sql.databases[d].props[CS_P_LOG_RATE].provenance != CS_PROV_ASSUMED;
+    }
+    return is;
+}
+
+static struct cs_failover_needs needs_of_cameras(const struct cs_design *design)
+{
+    struct cs_failover_needs needs = {.is_continuous = design->xprotect.has_bit_rates,
+                                      .reserve_ppm = design->reserve_ppm};
+    for (int i = 0; i < design->n_components; i++) {
+        const struct cs_recorder *it = &design->components[i].recorder;
+        const double bytes = (double)it->bit_rate / 8 * (double)it->card_time / CS_SECOND;
+        needs.is_continuous &= it->bit_rate == 0 || it->recorded_ppm == 1000000;
+        needs.card = bytes > needs.card.value ? (struct cs_need){bytes, nullptr, it->card_time}
+                                              : needs.card;
+    }
+    return needs;
+}
+
+/* Names a server without a bit rate at each kind of standby that may replace it. */
+static void mark_unrated(const struct cs_design *design, const int64_t *intakes, const size_t *kind,
+                         struct cs_standby_need *kinds)
+{
+    for (const struct cs_component *it = design->components;
+         it < design->components + design->n_components; it++) {
+        for (int k = 0;
+             it->recorder.cameras > 0 && it->recorder.bit_rate == 0 && k < it->recorder.n_standbys;
+             k++) {
+            const int standby = it->recorder.standbys[k];
+            if (intakes[standby] > 0) {
+                kinds[kind[standby]].unrated = it->computer == CS_NONE
+                                                   ? it->name
+                                                   : design->computers[it->computer].name;
+            }
         }
     }
 }
@@ -229,8 +330,12 @@ struct cs_failover_needs cs_failover_needs_of(struct cs_arena *arena,
                                               const struct cs_scenario *scenario)
 {
     const struct cs_design *design = scenario->design;
+    struct cs_failover_needs needs = needs_of_cameras(design);
     if (!design->xprotect.has_bit_rates || design->xprotect.n_standbys == 0) {
-        return (struct cs_failover_needs){};
+        if (is_sized(design)) {
+            add_links(arena, design, nullptr, &needs);
+        }
+        return needs;
     }
     struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
     const struct cs_single_takeovers all = cs_single_takeovers_find(
@@ -241,11 +346,9 @@ struct cs_failover_needs cs_failover_needs_of(struct cs_arena *arena,
     size_t *kind = CS_NEW_ARRAY(arena, size_t, (size_t)design->n_components);
     struct cs_map *places = cs_map_new(arena, 0);
     bool *takes_over = CS_NEW_ARRAY(arena, bool, (size_t)design->n_components);
-    struct cs_failover_needs needs = {
-        .standbys = kinds, .takes_over = takes_over, .is_continuous = true};
+    needs.standbys = kinds;
+    needs.takes_over = takes_over;
     for (int i = 0; i < design->n_components; i++) {
-        const struct cs_recorder *it = &design->components[i].recorder;
-        needs.is_continuous &= it->bit_rate == 0 || it->recorded_ppm == 1000000;
         if (intakes[i] > 0) {
             const char *key = kind_of(arena, design, i, intakes[i]);
             kind[i] = (size_t)cs_map_find(places, key, (int64_t)needs.n_standbys);
@@ -263,8 +366,10 @@ struct cs_failover_needs cs_failover_needs_of(struct cs_arena *arena,
         /* Any other standby of the server takes over if that one is busy or down. */
         for (int k = 0; k < recorder->n_standbys; k++) {
             add_takeover(recorder, it, nullptr, &kinds[kind[recorder->standbys[k]]]);
+            add_merge(design, it, recorder->standbys[k], &kinds[kind[recorder->standbys[k]]]);
         }
     }
+    mark_unrated(design, intakes, kind, kinds);
     sort_kinds(kinds, needs.n_standbys);
     add_links(arena, design, all.links, &needs);
     for (struct cs_standby_need *it = kinds; it < kinds + needs.n_standbys; it++) {

@@ -38,8 +38,9 @@ const char *cs_outline_sql_version(const struct cs_outline *outline)
     const char *xprotect = outline->roles == CS_OUTLINE_XPROTECT
                                ? cs_outline_xprotect_version(outline)
                                : nullptr;
-    return outline->sql_version != nullptr ? outline->sql_version
-                                           : cs_usual_sql(outline->windows, xprotect)->name;
+    return outline->sql_version != nullptr
+               ? outline->sql_version
+               : cs_usual_sql((enum cs_windows)outline->windows, xprotect)->name;
 }
 
 /* ---- Addresses ---- */

@@ -528,11 +528,11 @@ static const char *take_sql_version(struct cs_arena *arena, struct cs_outline *o
         return "generic has no SQL Server: choose --template sql or xprotect";
     }
     const struct cs_release runs_on = offered[i];
-    if (!outline->states_windows && !cs_runs_on(&runs_on, outline->windows)) {
+    if (!outline->states_windows && !cs_runs_on(&runs_on, (enum cs_windows)outline->windows)) {
         outline->windows = outline->windows > (int)runs_on.newest ? (int)runs_on.newest
                                                                   : (int)runs_on.oldest;
     }
-    if (!cs_runs_on(&runs_on, outline->windows)) {
+    if (!cs_runs_on(&runs_on, (enum cs_windows)outline->windows)) {
         return cs_arena_printf(arena,
                                "SQL Server %s runs on Windows Server %s to %s: choose another "
                                "version, or change --windows",

@@ -132,6 +132,7 @@ static bool set_video(struct cs_reader *reader, struct video video, struct cs_co
         it->recorder.edge_storage = seconds < EDGE_STORAGE_MOST / CS_SECOND ? seconds * CS_SECOND
                                                                             : EDGE_STORAGE_MOST;
     }
+    it->recorder.card_time = it->recorder.edge_storage;
     return true;
 }
 
@@ -148,13 +149,13 @@ static void read_size(struct cs_reader *reader, const cJSON *object, struct cs_s
 /* A size that counts for some recording servers only would pass for one that counts for all. */
 static void require_bit_rates(struct cs_design_reader *d)
 {
-    const struct cs_design *design = d->design;
-    bool has_bandwidth = false;
+    struct cs_design *design = d->design;
+    bool has_bandwidth = false, has_warned = false;
     for (int i = 0; i < design->infrastructure.n_domains; i++) {
         has_bandwidth = has_bandwidth || design->infrastructure.domains[i].bandwidth > 0;
     }
     for (int i = 0; i < design->n_components; i++) {
-        const struct cs_component *it = &design->components[i];
+        struct cs_component *it = &design->components[i];
         bool has_size = has_bandwidth && it->recorder.n_standbys > 0;
         for (int k = 0; k < it->recorder.n_standbys; k++) {
             const struct cs_standby_size *size = &design->components[it->recorder.standbys[k]].size;
@@ -165,13 +166,32 @@ static void require_bit_rates(struct cs_design_reader *d)
                                   ? "Cameras"
                               : has_size && it->recorder.bit_rate == 0 ? "BitRate"
                                                                        : nullptr;
-        if (lacking != nullptr) {
+        if (design->xprotect.has_bit_rates) {
+            it->recorder.lacks_bit_rate = lacking != nullptr && it->recorder.cameras > 0;
+        } else if (lacking != nullptr && !has_warned) {
             cs_warn(d->reader, d->component_items[i],
                     "The video of %s has no known size, so its standbys are assumed to be large "
                     "enough. Give each recording server its \"%s\".",
                     it->name, lacking);
-            return;
+            has_warned = true;
         }
+    }
+}
+
+void cs_design_read_reserve(struct cs_design_reader *d, const cJSON *root)
+{
+    enum { USUAL = 200000 }; /* millionths; assumed */
+    constexpr int32_t MOST = 1000000;
+    const cJSON *item = cs_json_member(root, "Reserve");
+    struct cs_decimal percent;
+    const int64_t ppm = item == nullptr ? USUAL
+                        : cs_percent_read(cs_value_at(d->reader, item), &percent)
+                            ? cs_number_times(&percent, 10000)
+                            : -1;
+    if (ppm < 0 || ppm > MOST) {
+        cs_expected(d->reader, item, "a percentage from 0 to 100, such as \"20%%\"");
+    } else {
+        d->design->reserve_ppm = (int32_t)ppm;
     }
 }
 

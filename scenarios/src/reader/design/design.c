@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "models/design/links.h"
 #include "models/placeholder.h"
 #include "scenarios/src/reader/design/state.h"
 #include "scenarios/src/reader/settings.h"
@@ -412,7 +413,8 @@ static void check_members(struct cs_reader *reader, const cJSON *root)
                                           "Hypervisor",      "Monitoring",
                                           "Imported",        "Unknown",
                                           "NotSimulated",    "Assessment",
-                                          "Accepted",        "ManagementServerFailover"};
+                                          "Accepted",        "ManagementServerFailover",
+                                          "Reserve"};
     reader->has_unknown = !cs_check_members(reader, root, "a design", allowed, CS_LEN(allowed));
     cs_check_texts(reader, root, allowed, 1);
 }
@@ -451,6 +453,7 @@ struct cs_design *cs_design_from_json(struct cs_reader *reader, const cJSON *roo
         cs_design_check_pair(&d, root);
     }
     d.design->lacks_cluster |= has_written_placeholder(d.design);
+    cs_design_read_reserve(&d, root);
     read_origin(&d, root);
     read_not_simulated(&d, root);
     check_documentation(&d, root);
@@ -462,6 +465,7 @@ struct cs_design *cs_design_from_json(struct cs_reader *reader, const cJSON *roo
     }
     cs_name_installation(d.design);
     cs_design_complete(d.design, reader->arena);
+    cs_apply_link_budgets(d.design);
     cs_design_read_failures(reader, root, d.design);
     cs_design_read_targets(reader, root, d.design);
     cs_design_warn_of_unused(&d);

@@ -89,6 +89,7 @@ void cs_design_read_recorders(struct cs_design_reader *d, const cJSON *xprotect)
 
 /* The bit rates and cards of the recording servers, and the sizes of their standbys. */
 void cs_design_read_capacity(struct cs_design_reader *d, const cJSON *xprotect);
+void cs_design_read_reserve(struct cs_design_reader *d, const cJSON *root);
 
 /* A member such as "4 Mbit/s", in bits a second; 0 if it is absent, and after an error. */
 int64_t cs_read_rate(struct cs_reader *reader, const cJSON *object, const char *member);
