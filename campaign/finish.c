@@ -776,15 +776,17 @@ static void note_standbys(const struct finish *f)
         const struct cs_component *it = cs_recorder_of_service(design, design->targets[i].subject);
         assumes = it != nullptr && cs_has_unsized_standby(design, (int)(it - design->components));
     }
-    bool lacks_rate = false;
-    for (int i = 0; i < design->n_targets; i++) {
-        lacks_rate |= design->targets[i].lacks_bit_rate;
+    const char *open = nullptr;
+    for (int i = 0; open == nullptr && i < design->n_targets; i++) {
+        open = design->targets[i].open_size;
     }
-    if (assumes) {
+    if (open != nullptr || assumes) {
         cs_campaign_note(
             f->arena, f->campaign_result,
-            lacks_rate ? "A recording server has no bit rate, so its targets are undecided."
-                       : "Where no size is given, the standby is assumed to be large enough.");
+            open != nullptr
+                ? cs_arena_printf(f->arena, "Some targets cannot be met for certain, because %s.",
+                                  open)
+                : "Where no size is given, the standby is assumed to be large enough.");
     }
 }
 

@@ -29,7 +29,7 @@ bool cs_is_same_target(const struct cs_service_target *a, const struct cs_servic
     }
     bool is = cs_are_same_uptimes(a->uptimes, b->uptimes) &&
               cs_are_same_losses(&a->losses, &b->losses) &&
-              a->longest_outage == b->longest_outage && a->lacks_bit_rate == b->lacks_bit_rate &&
+              a->longest_outage == b->longest_outage && a->open_size == b->open_size &&
               memcmp(a->after, b->after, sizeof a->after) == 0 &&
               memcmp(&a->accepted, &b->accepted, sizeof a->accepted) == 0;
     for (int i = 0; is && i < CS_PERIODS; i++) {

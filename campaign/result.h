@@ -121,7 +121,7 @@ struct cs_campaign_target {
     enum cs_target_result result; /* on the availability */
     bool is_unlikely;   /* it is undecided, because most plausible cases miss it */
     bool is_uncertain;  /* the plausible range of the downtime has both sides of the target */
-    bool lacks_bit_rate; /* as in struct cs_service_target */
+    const char *open_size; /* as in struct cs_service_target */
     bool is_quiet;      /* no failure has a rate, and nothing is done */
     double years;       /* undecided: so many more would decide, about; 0: nobody can tell */
     double chance;      /* the share of the plausible cases in which the availability is met */

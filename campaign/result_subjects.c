@@ -6,7 +6,7 @@
 
 static bool has_same_limits(const struct cs_campaign_target *a, const struct cs_campaign_target *b)
 {
-    return a->lacks_bit_rate == b->lacks_bit_rate && cs_are_same_uptimes(a->uptimes, b->uptimes) &&
+    return a->open_size == b->open_size && cs_are_same_uptimes(a->uptimes, b->uptimes) &&
            a->longest_us == b->longest_us && cs_are_same_losses(&a->losses, &b->losses) &&
            memcmp(a->after_us, b->after_us, sizeof a->after_us) == 0;
 }

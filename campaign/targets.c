@@ -62,7 +62,7 @@ void cs_target_find(const struct cs_campaign *campaign, const struct cs_tally *t
     }
     struct cs_campaign_target *own = &service->target;
     memcpy(own->uptimes, target->uptimes, sizeof own->uptimes);
-    own->lacks_bit_rate = target->lacks_bit_rate;
+    own->open_size = target->open_size;
     own->is_quiet = is_quiet(campaign->scenario);
     own->longest_us = target->longest_outage;
     own->losses = target->losses;

@@ -46,7 +46,7 @@ void cs_targets_judge(struct cs_campaign_result *result)
         const double allowed = cs_allowed_downtime(it);
         const struct cs_estimate found = cs_judged_downtime(it);
         target->result = cs_result_of_downtime(found, allowed);
-        if (target->result == CS_TARGET_MET && target->lacks_bit_rate) {
+        if (target->result == CS_TARGET_MET && target->open_size != nullptr) {
             target->result = CS_TARGET_UNDECIDED;
             continue;
         }

@@ -153,6 +153,7 @@ static void set_recording(struct cs_world *w, int i)
                  {"RetrievalRate", it->recorder.retrieval_rate},
                  {"CardTime",
                   it->recorder.card_time > it->recorder.edge_storage ? it->recorder.card_time : 0},
+                 {CS_SET_EXCEEDS_LINK, it->recorder.exceeds_link},
                  {CS_SET_LACKS_BIT_RATE, it->recorder.lacks_bit_rate},
                  {"VideoStorage", it->size.storage},
                  {"MaxIntake", it->size.intake},

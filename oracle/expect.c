@@ -318,7 +318,8 @@ static void count_overwritten(const struct cs_expects *expects, struct cs_expect
         return;
     }
     const double rate = it->full->has_value ? (double)it->full->value / CS_SECOND : 1;
-    const double lost = (double)it->overwritten + rate * (double)(expects->world->now - it->full->t_us);
+    const double lost = (double)it->overwritten +
+                        rate * (double)(expects->world->now - it->full->t_us);
     it->overwritten_now = lost < (double)CS_TIME_MAX ? (cs_time)lost : CS_TIME_MAX;
     it->longest_seq = it->overwritten_now > it->longest ? it->full->seq : it->longest_seq;
     it->longest = it->overwritten_now > it->longest ? it->overwritten_now : it->longest;
@@ -335,8 +336,10 @@ static void see_overwriting(struct cs_expects *expects, const struct cs_record *
          at = expects->all[at].next) {
         struct cs_expect *it = &expects->all[at];
         count_overwritten(expects, it);
-        const enum cs_failure_type type = destroys ? CS_AFTER_STORAGE : cs_told_failure_type(expects->world, note->seq);
-        const bool counts = it->counting && cs_expect_is_loss(it) && cs_expect_limits(expects, it, type);
+        const enum cs_failure_type type =
+            destroys ? CS_AFTER_STORAGE : cs_told_failure_type(expects->world, note->seq);
+        const bool counts = it->counting && cs_expect_is_loss(it) &&
+                            cs_expect_limits(expects, it, type);
         if (destroys && counts && note->value > it->longest) {
             it->longest = note->value;
             it->longest_seq = note->seq;

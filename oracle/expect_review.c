@@ -207,17 +207,22 @@ static bool has_flag(const struct cs_trace *trace, const char *subject, const ch
 /* What the design leaves open, so that the run can't meet the target; nullptr: nothing. */
 static const char *open_question(const struct cs_observed *world, const struct cs_expect *it)
 {
-    if (it->record->object != nullptr && it->lost.seq != 0 &&
-        has_flag(world->trace, it->record->object, "FallsBehind")) {
-        return "the link is too narrow for the log, so the replica falls behind without end";
+    const char *database = it->lost.seq != 0 ? it->record->object : nullptr;
+    if (has_flag(world->trace, database, "FallsBehind")) {
+        return "the replica cannot keep up with the log, and falls behind without end";
     }
-    const int recorder = it->who.type == CS_OW_CLIENT && it->outage.began != 0
-                             ? cs_recorder_of(world, it->who.index)
-                             : -1;
-    const char *name = recorder < 0 ? nullptr : world->components[recorder].name;
-    return name != nullptr &&
-                   has_flag(world->trace, cs_arena_printf(world->arena, "component/%s", name),
-                            "LacksBitRate")
+    if (has_flag(world->trace, database, "LacksBitRate")) {
+        return "video without a bit rate shares the link of the replica";
+    }
+    const int recorder = it->who.type == CS_OW_CLIENT ? cs_recorder_of(world, it->who.index) : -1;
+    if (recorder < 0) {
+        return nullptr;
+    }
+    const char *name = world->components[recorder].name;
+    const char *id = cs_arena_printf(world->arena, "component/%s", name);
+    return has_flag(world->trace, id, "ExceedsLink")
+               ? cs_arena_printf(world->arena, "the live video of %s does not fit its link", name)
+           : it->outage.began != 0 && has_flag(world->trace, id, "LacksBitRate")
                ? cs_arena_printf(world->arena,
                                  "%s has no bit rate, so its standby may be too small", name)
                : nullptr;

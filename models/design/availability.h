@@ -15,7 +15,8 @@ struct cs_replica {
     bool is_automatic;       /* AUTOMATIC failover; only with synchronous commit */
     bool lacks_logins;       /* the instance on its node doesn't know the application's account */
     bool is_found_suspended; /* "State": it stays so only until the repair */
-    bool falls_behind;       /* commit is asynchronous, and its link is too narrow for the log */
+    bool falls_behind;       /* commit is asynchronous, and it can't keep up with the log */
+    bool has_unrated_link;   /* the same is unknown: video without a bit rate shares its link */
     cs_time suspended_for;   /* data movement, when the run begins; 0: it is not suspended */
 };
 

@@ -238,6 +238,7 @@ struct cs_recorder {
     cs_time card_time;    /* video that each of its cameras can hold itself; 0: none */
     cs_time edge_storage; /* the part of that which can be fetched before it is overwritten */
     int64_t retrieval_rate; /* bits a second that the links leave for that; 0: none, or unlimited */
+    bool exceeds_link;    /* live video needs more than a link to its cameras carries */
     bool lacks_bit_rate;  /* others have one, and the size of a standby or link depends on it */
     int64_t bit_rate;     /* bits a second that each of them sends; 0: not given */
     int32_t recorded_ppm; /* the share of that which is recorded, in millionths */
@@ -455,7 +456,7 @@ struct cs_service_target {
     const char *loss_after_wire; /* the types that an only such limit names, as in traces; NULL */
     unsigned own_losses, own_uptimes; /* as `own_limits`, by type of failure and by period */
     cs_time edge_storage;        /* of the cameras, if it is the recording of a server; else 0 */
-    bool lacks_bit_rate; /* a recording server that it covers does, so it can't be met */
+    const char *open_size; /* why it is never met for certain (vocabulary/capacity.h); NULL */
     bool survives_site;          /* the cameras keep their power in a site failure */
     const char **databases;      /* that keep its data: "database/Surveillance" */
     int n_databases;

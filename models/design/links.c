@@ -1,6 +1,8 @@
 /* See links.h. */
 #include "models/design/links.h"
 
+#include <math.h>
+
 #include "models/design/capacity.h"
 
 constexpr int64_t KILOBYTE = 8000; /* bits */
@@ -47,10 +49,11 @@ static int pair_domain(const struct cs_design *design, int node)
 struct cs_link_load cs_link_load_of(const struct cs_design *design, int domain,
                                     enum cs_crossing direction)
 {
-    struct cs_link_load load = {};
+    struct cs_link_load load = {.unrated = CS_NONE};
     for (int i = 0; design->xprotect.has_bit_rates && i < design->n_components; i++) {
         const struct cs_recorder *it = &design->components[i].recorder;
-        if (cs_intake_of(it) > 0 && cs_video_crossing(design, domain, i, i) == direction) {
+        if (it->cameras > 0 && cs_video_crossing(design, domain, i, i) == direction) {
+            load.unrated = it->bit_rate == 0 ? i : load.unrated;
             load.video += cs_intake_of(it);
             load.carded += it->card_time > 0 ? cs_intake_of(it) : 0;
         }
@@ -74,12 +77,12 @@ struct cs_link_load cs_link_load_of(const struct cs_design *design, int domain,
 struct narrows {
     int64_t spare; /* below 0 if it is overloaded; UNLIMITED: no link has a bandwidth */
     double share;  /* of the video of cameras with cards that it can carry once more; at most 1 */
-    int domain;
+    bool is_unrated, is_choked; /* some video has no bit rate; live video alone is too much */
 };
 
 static struct narrows narrows_between(const struct cs_design *design, int from, int to)
 {
-    struct narrows least = {UNLIMITED, 1, CS_NONE};
+    struct narrows least = {.spare = UNLIMITED, .share = 1};
     for (int d = 0; d < design->infrastructure.n_domains; d++) {
         const int64_t bandwidth = design->infrastructure.domains[d].bandwidth;
         const enum cs_crossing direction = bandwidth == 0 ? CS_NOT_CROSSING
@@ -92,7 +95,8 @@ static struct narrows narrows_between(const struct cs_design *design, int from, 
         const double share = spare <= 0             ? 0
                              : spare >= load.carded ? 1
                                                     : (double)spare / (double)load.carded;
-        least.domain = spare < least.spare ? d : least.domain;
+        least.is_unrated |= load.unrated != CS_NONE;
+        least.is_choked |= load.video > bandwidth;
         least.spare = spare < least.spare ? spare : least.spare;
         least.share = share < least.share ? share : least.share;
     }
@@ -106,12 +110,14 @@ int64_t cs_spare_between(const struct cs_design *design, int from, int to)
 
 /* A card overwrites its oldest video all the time, so one that is fetched more slowly than it
  * records gives back only that share of what it holds (X284). */
-static void limit_cards(struct cs_design *design, int recorder)
+static void limit_recorder(struct cs_design *design, int recorder)
 {
     struct cs_recorder *it = &design->components[recorder].recorder;
     const struct narrows link = narrows_between(design, cs_camera_domain(design, recorder),
                                                 cs_component_domain(design, recorder));
-    if (link.spare != UNLIMITED) {
+    it->exceeds_link = link.is_choked;
+    it->lacks_bit_rate |= link.spare != UNLIMITED && it->bit_rate == 0;
+    if (link.spare != UNLIMITED && it->card_time > 0 && it->bit_rate > 0) {
         it->retrieval_rate = link.spare > 0 ? link.spare : 0;
         it->edge_storage = link.share < 1
                                ? (cs_time)((double)(it->card_time / CS_SECOND) * link.share) *
@@ -128,8 +134,10 @@ static void lower(struct cs_setting *rate, int64_t bits, int64_t least)
     }
 }
 
-/* SendRate holds for each database, so the one with most log decides how much they may send. */
-static void limit_replica(struct cs_design *design, int g, struct cs_replica *replica)
+/* SendRate holds for each database, so the one with most log decides how much they may send.
+ * `send_rate`: before any link has lowered it. */
+static void limit_replica(struct cs_design *design, int g, struct cs_replica *replica,
+                          int64_t send_rate)
 {
     struct cs_availability_group *group = &design->sql.groups[g];
     const struct narrows link = narrows_between(design, replica_domain(design, g, group->primary),
@@ -141,13 +149,33 @@ static void limit_replica(struct cs_design *design, int g, struct cs_replica *re
         most = it->group == g && rate > most ? rate : most;
         count += it->group == g;
     }
-    if (link.spare == UNLIMITED || most == 0) {
-        return;
+    if (link.spare != UNLIMITED && most > 0) {
+        lower(&design->resources[group->resource].props[CS_P_SEND_RATE],
+              most + (link.spare > 0 ? link.spare / count : 0), 1);
     }
-    const bool trails = !replica->is_synchronous || !group->replicas[group->primary].is_synchronous;
-    replica->falls_behind = trails && link.spare <= 0;
-    lower(&design->resources[group->resource].props[CS_P_SEND_RATE],
-          most + (link.spare > 0 ? link.spare / count : 0), 1);
+    const bool trails = replica != &group->replicas[group->primary] &&
+                        (!replica->is_synchronous ||
+                         !group->replicas[group->primary].is_synchronous);
+    replica->falls_behind = trails && most > 0 && (link.spare <= 0 || most >= send_rate);
+    replica->has_unrated_link = trails && link.is_unrated;
+}
+
+double cs_catch_up_factor(const struct cs_design *design)
+{
+    double most = 0;
+    for (const struct cs_database *it = design->sql.databases;
+         it < design->sql.databases + design->sql.n_databases; it++) {
+        if (it->group != CS_NONE) {
+            const int64_t send = design->resources[design->sql.groups[it->group].resource]
+                                     .props[CS_P_SEND_RATE]
+                                     .value;
+            const int64_t redo = it->props[CS_P_REDO_RATE].value,
+                          log = it->props[CS_P_LOG_RATE].value;
+            const int64_t gain = (send < redo ? send : redo) - log;
+            most = fmax(most, gain > 0 ? (double)log / (double)gain : INFINITY);
+        }
+    }
+    return most;
 }
 
 void cs_apply_link_budgets(struct cs_design *design)
@@ -155,13 +183,16 @@ void cs_apply_link_budgets(struct cs_design *design)
     constexpr int64_t LEAST_COPY_RATE = 100; /* as props.def allows */
     for (int i = 0; design->xprotect.has_bit_rates && i < design->n_components; i++) {
         const struct cs_recorder *it = &design->components[i].recorder;
-        if (it->card_time > 0 && cs_intake_of(it) > 0) {
-            limit_cards(design, i);
+        if (it->cameras > 0) {
+            limit_recorder(design, i);
         }
     }
     for (int g = 0; g < design->sql.n_groups; g++) {
+        const int64_t send_rate =
+            design->resources[design->sql.groups[g].resource].props[CS_P_SEND_RATE].value *
+            KILOBYTE;
         for (int k = 0; k < design->sql.groups[g].n_replicas; k++) {
-            limit_replica(design, g, &design->sql.groups[g].replicas[k]);
+            limit_replica(design, g, &design->sql.groups[g].replicas[k], send_rate);
         }
     }
     if (design->pair.present) {

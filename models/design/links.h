@@ -18,6 +18,7 @@ enum cs_crossing cs_video_crossing(const struct cs_design *design, int domain, i
 /* What a link carries while nothing has failed. */
 struct cs_link_load {
     int64_t video, log;
+    int unrated;    /* a recording server whose video is left out for want of a bit rate; CS_NONE */
     int64_t carded; /* the part of `video` whose cameras have Edge Storage */
 };
 
@@ -27,6 +28,10 @@ struct cs_link_load cs_link_load_of(const struct cs_design *design, int domain,
 /* What the links between two fault domains have left beside that: below 0 if one is overloaded,
  * and INT64_MAX if none has a bandwidth. */
 int64_t cs_spare_between(const struct cs_design *design, int from, int to);
+
+/* How many times as long as a pause the slowest replica takes to catch up, by its rates of sending
+ * and redo. INFINITY: it never does. */
+double cs_catch_up_factor(const struct cs_design *design);
 
 /* Lowers what cards, replicas and a pair can do to what their links leave them. Call it once, on a
  * complete design. */

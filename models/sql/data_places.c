@@ -382,9 +382,10 @@ enum cs_replica_lag cs_database_lag(const struct cs_design *design, int database
             !group->replicas[k].is_synchronous &&
             design->resources[group->resource].props[CS_P_ASYNCHRONOUS_LAG].provenance ==
                 CS_PROV_ASSUMED;
-        const enum cs_replica_lag lag = group->replicas[k].falls_behind ? CS_LAG_ENDLESS
-                                        : is_assumed                    ? CS_LAG_ASSUMED
-                                                                        : CS_LAG_KNOWN;
+        const enum cs_replica_lag lag = group->replicas[k].falls_behind       ? CS_LAG_ENDLESS
+                                        : group->replicas[k].has_unrated_link ? CS_LAG_UNRATED
+                                        : is_assumed                          ? CS_LAG_ASSUMED
+                                                                              : CS_LAG_KNOWN;
         worst = lag > worst ? lag : worst;
     }
     return worst;

@@ -76,7 +76,7 @@ struct cs_data_loss cs_data_loss_after(const struct cs_design *design,
                                        const struct cs_action_spec *steps, size_t count);
 
 /* What is known of the lag of asynchronous replicas. */
-enum cs_replica_lag { CS_LAG_KNOWN, CS_LAG_ASSUMED, CS_LAG_ENDLESS };
+enum cs_replica_lag { CS_LAG_KNOWN, CS_LAG_ASSUMED, CS_LAG_UNRATED, CS_LAG_ENDLESS };
 
 /* The worst among the replicas of the database, or of the target's databases. */
 enum cs_replica_lag cs_database_lag(const struct cs_design *design, int database);

@@ -141,8 +141,8 @@ void cs_assessment_add_needs(const struct cs_assessment_layout *layout)
     for (size_t i = 0; i < needs->n_links; i++) {
         const struct cs_link_need *it = &needs->links[i];
         add_row(&table, CS_SAID(document, CS_T_NEEDS_LINK, {"name", it->name}),
-                CS_T_NEEDS_BANDWIDTH, it->bandwidth, it->given, nullptr);
-        add_time(&table, CS_T_NEEDS_CATCH_UP, it->catch_up,
+                CS_T_NEEDS_BANDWIDTH, it->bandwidth, it->given, it->unrated);
+        add_time(&table, CS_T_NEEDS_CATCH_UP, it->unrated == nullptr ? it->catch_up : 0,
                  CS_SAID(document, CS_T_NEEDS_PAUSE,
                          {"span", cs_say_roughly(document->arena, CS_LINK_PAUSE)}));
     }
@@ -218,8 +218,9 @@ void cs_needs_json(struct cs_text *out, const struct cs_failover_needs *needs)
     for (size_t i = 0; i < needs->n_links; i++) {
         cs_json_begin(out, nullptr, "{");
         cs_json_text(out, "name", needs->links[i].name);
-        put_need(out, "bandwidth_bps", needs->links[i].bandwidth, needs->links[i].given,
-                 needs->reserve_ppm);
+        put_need(out, "bandwidth_bps",
+                 needs->links[i].unrated == nullptr ? needs->links[i].bandwidth : unknown,
+                 needs->links[i].given, needs->reserve_ppm);
         put_time(out, "catchUp_us", needs->links[i].catch_up);
         cs_text_puts(out, "}");
     }

@@ -64,8 +64,8 @@ static const char *say_downtime(const struct cs_document *words,
                                 const struct cs_judged_target *target)
 {
     const struct cs_limit_verdict *it = target->limit_verdict;
-    if (it->all.lacks_bit_rate) {
-        return cs_doc_fixed(words, CS_T_SUITE_NO_BIT_RATE);
+    if (it->all.open_size != nullptr) {
+        return CS_SAID(words, CS_T_SUITE_OPEN_SIZE, {"why", it->all.open_size});
     }
     const enum cs_fixed_text text = cs_is_probably_missed(it) ? CS_T_SUITE_DOWNTIME_UNLIKELY
                                     : it->result == CS_TARGET_UNDECIDED ? CS_T_SUITE_DOWNTIME_CLOSE
@@ -94,12 +94,12 @@ static const char *say_worst_case(const struct cs_document *words,
                                   const struct cs_failure_verdict *it)
 {
     return CS_SAID(words,
-                   it->lacks_bit_rate                  ? CS_T_SUITE_NO_BIT_RATE
+                   it->open_size != nullptr            ? CS_T_SUITE_OPEN_SIZE
                    : it->result == CS_TARGET_UNDECIDED ? CS_T_SUITE_LOSS_UNKNOWN
                    : it->is_always_out                 ? CS_T_SUITE_ALWAYS_OUT
                    : it->worst == nullptr              ? CS_T_SUITE_NO_WORST_CASE
                                                        : CS_T_SUITE_WORST_CASE,
-                   {"failure", it->worst == nullptr ? "" : it->worst},
+                   {"why", it->open_size}, {"failure", it->worst == nullptr ? "" : it->worst},
                    {"span", cs_say_worst(words, limit, it)});
 }
 

@@ -42,18 +42,18 @@ static const char *say(const struct cs_assessment_summary *summary, enum cs_fixe
     const size_t limit = (size_t)(row->target_limit - assessment->target_limits);
     return cs_doc_sentence(
         words,
-        CS_SAID(words, text, {"name", row->in_text}, {"from", row->values[CS_BEFORE]},
-                {"to", row->values[CS_AFTER]},
-                {"before", cs_say_cases(words, fmax(assessment->before.chances.each[limit], 0.0))},
-                {"cases", cs_say_cases(words, fmax(assessment->after.chances.each[limit], 0.0))},
-                {"target", cs_say_target_limit(words, row->target_limit)},
-                {"count", cs_doc_number(words, count)},
-                {"total", cs_doc_number(words, cs_count_targets(assessment))},
-                {"exception", exception == nullptr ? "" : exception}, {"beyond", beyond},
-                {"condition", cs_is_met_uncertainly(assessment)
-                                  ? cs_doc_fixed(words, CS_T_ASSESS_AS_ASSUMED)
-                                  : ""},
-                {"changes", cs_say_changes(summary, assessment->after.combination)}));
+        CS_SAID(
+            words, text, {"why", row->limit_verdicts[CS_BEFORE]->all.open_size},
+            {"name", row->in_text}, {"from", row->values[CS_BEFORE]}, {"to", row->values[CS_AFTER]},
+            {"before", cs_say_cases(words, fmax(assessment->before.chances.each[limit], 0.0))},
+            {"cases", cs_say_cases(words, fmax(assessment->after.chances.each[limit], 0.0))},
+            {"target", cs_say_target_limit(words, row->target_limit)},
+            {"count", cs_doc_number(words, count)},
+            {"total", cs_doc_number(words, cs_count_targets(assessment))},
+            {"exception", exception == nullptr ? "" : exception}, {"beyond", beyond},
+            {"condition",
+             cs_is_met_uncertainly(assessment) ? cs_doc_fixed(words, CS_T_ASSESS_AS_ASSUMED) : ""},
+            {"changes", cs_say_changes(summary, assessment->after.combination)}));
 }
 
 /* The most important target that the design as it is misses; else one that is undecided; else the
@@ -121,8 +121,8 @@ static const char *say_state(const struct cs_assessment_summary *summary,
                               : met < cs_count_targets(assessment) ? CS_T_ASSESS_MEETS_SOME
                               : met == 1                           ? CS_T_ASSESS_MEETS_ONE
                                                                    : CS_T_ASSESS_MEETS_ALL;
-    if (lead->limit_verdicts[CS_BEFORE]->all.lacks_bit_rate) {
-        return say(summary, CS_T_ASSESS_NO_BIT_RATE, lead, met);
+    if (lead->limit_verdicts[CS_BEFORE]->all.open_size != nullptr) {
+        return say(summary, CS_T_ASSESS_OPEN_SIZE, lead, met);
     }
     return say(summary, cs_is_loss_unknown(lead, CS_BEFORE) ? CS_T_ASSESS_UNKNOWN : text, lead,
                met);
@@ -244,7 +244,7 @@ static const char *say_outlook(const struct cs_assessment_summary *summary)
     const struct cs_assessment *assessment = summary->assessment;
     const struct cs_document *words = summary->words;
     if (assessment->verdict == CS_ASSESS_UNDECIDED &&
-        !summary->target_limits.list->limit_verdicts[CS_AFTER]->all.lacks_bit_rate &&
+        summary->target_limits.list->limit_verdicts[CS_AFTER]->all.open_size == nullptr &&
         cs_count_target_limits(assessment, assessment->after.combination, CS_TARGET_UNDECIDED) >
             0) {
         return cs_doc_fixed(words, cs_is_loss_unknown(summary->target_limits.list, CS_AFTER)

@@ -147,10 +147,11 @@ const char *cs_say_availability_verdict_alone(const struct cs_document *document
     case CS_AVAILABILITY_UNLIKELY:
         return cs_doc_fixed(document, CS_T_FRONT_IS_UNLIKELY);
     case CS_AVAILABILITY_UNDECIDED:
-        return cs_doc_fixed(document,
-                            kind == CS_CAMPAIGN_DATA_LOSS && cs_limit_in(judged, kind)->is_judged
-                                ? CS_T_SIZE_UNDECIDED_WHY_BACKUPS
-                                : CS_T_TARGET_OPEN);
+        return cs_doc_fixed(document, kind == CS_CAMPAIGN_DATA_LOSS &&
+                                              cs_limit_in(judged, kind)->is_judged &&
+                                              judged->target.open_size == nullptr
+                                          ? CS_T_SIZE_UNDECIDED_WHY_BACKUPS
+                                          : CS_T_TARGET_OPEN);
     case CS_AVAILABILITY_MISSED:
         return judged == service
                    ? say_missed(document, service, kind)

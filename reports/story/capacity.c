@@ -190,6 +190,7 @@ const char *cs_capacity_text(const struct cs_story *story, const struct cs_outag
     const struct cs_takeover *worst = nullptr;
     size_t count = 0;
     double intake = 0;
+    cs_time last_begin = 0, first_end = CS_NEVER; /* of each server's first takeover */
     for (const struct cs_served *it = outages->served; it < outages->served + outages->count;
          it++) {
         const struct cs_takeovers all = cs_is_client(it, CS_CLIENT_RECORDING)
@@ -199,12 +200,17 @@ const char *cs_capacity_text(const struct cs_story *story, const struct cs_outag
             worst = worst == nullptr || is_worse(story, &all.list[i], worst) ? &all.list[i] : worst;
         }
         count += all.count > 0;
+        last_begin = all.count > 0 && all.list->began->t_us > last_begin ? all.list->began->t_us
+                                                                         : last_begin;
+        first_end = all.count > 0 && cs_takeover_end(story, all.list) < first_end
+                        ? cs_takeover_end(story, all.list)
+                        : first_end;
         intake += all.count > 0 ? (double)all.list->bit_rate * (double)all.list->cameras : 0;
     }
     if (worst != nullptr) {
         say_takeover(story, worst, most_needed(story, outages, worst->standby), out);
     }
-    if (count > 1) {
+    if (count > 1 && last_begin < first_end) {
         SAY(CS_T_CAPACITY_ALL, {"count", cs_say_whole(story->arena, count)},
             {"rate", cs_say_rate(story->arena, intake)});
     }

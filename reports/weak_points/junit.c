@@ -131,7 +131,7 @@ static void add_losses(struct cs_junit *junit, const struct cs_weak_summary *sum
     for (size_t i = 0; i < points->n_undecided; i++) {
         const char *message = CS_WEAK_SAY(&summary->words, CS_T_WEAK_LOSS_UNDECIDED,
                                           {"list", points->undecided[i]},
-                                          {"member", points->unknown});
+                                          {"why", points->why_undecided});
         cs_junit_add_case(
             junit, &(struct cs_junit_case){.classname = points->file,
                                            .name = points->undecided[i],

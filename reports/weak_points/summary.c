@@ -596,7 +596,7 @@ static void select_targets(struct cs_weak_summary *summary)
     }
     if (points->n_undecided > 0) {
         const char *open = CS_WEAK_SAY(
-            &summary->words, CS_T_WEAK_LOSS_UNDECIDED, {"member", points->unknown},
+            &summary->words, CS_T_WEAK_LOSS_UNDECIDED, {"why", points->why_undecided},
             {"list", cs_weak_join(&summary->words, points->undecided, points->n_undecided,
                                   MOST_NAMED, ", ")});
         summary->targets = points->n_targets + points->n_losses == 0

@@ -46,7 +46,7 @@ const char *cs_weak_verdict(const struct cs_weak_words *words,
                             const struct cs_failure_verdict *verdict, const char *outage)
 {
     const enum cs_fixed_text text = verdict->result == CS_TARGET_MISSED ? CS_T_WEAK_IS_MISSED
-                                    : verdict->lacks_bit_rate           ? CS_T_WEAK_IS_OPEN
+                                    : verdict->open_size != nullptr     ? CS_T_WEAK_IS_OPEN
                                     : verdict->is_narrow                ? CS_T_WEAK_IS_NARROW
                                     : verdict->result == CS_TARGET_MET  ? CS_T_WEAK_IS_MET
                                     : verdict->limit > 0                ? CS_T_WEAK_IS_UNTESTED

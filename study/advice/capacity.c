@@ -122,7 +122,9 @@ bool cs_propose_bandwidth(const struct cs_evidence *e, int place, struct cs_cand
     double most = 0;
     for (size_t i = 0; i < needs.n_links; i++) {
         const struct cs_link_need *it = &needs.links[i];
-        if (is_short(it->given, it->bandwidth) || (it->given > 0 && it->catch_up == CS_NEVER)) {
+        if (is_short(it->given, it->bandwidth) ||
+            (it->given > 0 && (double)it->given == it->bandwidth.value &&
+             it->catch_up == CS_NEVER)) {
             const double rate = cs_size_to_order(it->bandwidth.value, needs.reserve_ppm);
             cs_candidate_set(e->arena, c, cs_as_json(e->arena, cs_say_rate(e->arena, rate)),
                              "FaultDomains[%s].Bandwidth", it->name);

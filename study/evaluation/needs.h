@@ -28,6 +28,7 @@ struct cs_link_need {
     const char *name; /* of that place */
     struct cs_need bandwidth;
     int64_t given;
+    const char *unrated; /* as of a standby */
     cs_time catch_up; /* of the replicas after CS_LINK_PAUSE, over `given` or else over what is to
                          be ordered; 0: no log crosses it; CS_NEVER: it has no room */
 };

@@ -20,6 +20,7 @@
 #include "study/evaluation/failures/unstored.h"
 #include "study/faults/losses.h"
 #include "study/margin.h"
+#include "vocabulary/capacity.h"
 
 /* Assumptions for cs_judged.excess: a failure without a rate is rarer than nearly all that have
  * one, and a persistent outage is as long as a typical repair. */
@@ -36,19 +37,23 @@ struct cs_judged cs_judged_new(struct cs_arena *arena, const struct cs_judged_li
 }
 
 /* What isn't known isn't met. */
-static void withhold(const struct cs_subject *subject, struct cs_limit_verdict *verdict)
+static void withhold(const char *why, struct cs_limit_verdict *verdict)
 {
-    if (subject->target == nullptr || !subject->target->lacks_bit_rate) {
-        return;
-    }
-    for (int type = 0; type <= CS_AFTER_TYPES; type++) {
+    for (int type = 0; why != nullptr && type <= CS_AFTER_TYPES; type++) {
         struct cs_failure_verdict *it = type < CS_AFTER_TYPES ? &verdict->after[type]
                                                               : &verdict->all;
-        it->lacks_bit_rate = it->result == CS_TARGET_MET ||
-                             (it == &verdict->all && verdict->result == CS_TARGET_MET);
-        it->result = it->result == CS_TARGET_MET ? CS_TARGET_UNDECIDED : it->result;
+        if (it->result == CS_TARGET_MET ||
+            (it == &verdict->all && verdict->result == CS_TARGET_MET)) {
+            it->open_size = why;
+            it->result = it->result == CS_TARGET_MET ? CS_TARGET_UNDECIDED : it->result;
+        }
     }
-    verdict->result = verdict->result == CS_TARGET_MET ? CS_TARGET_UNDECIDED : verdict->result;
+    verdict->result = verdict->all.open_size != nullptr ? CS_TARGET_UNDECIDED : verdict->result;
+}
+
+static const char *open_size_of(const struct cs_service_target *target)
+{
+    return target == nullptr ? nullptr : target->open_size;
 }
 
 void cs_judge_by_years(const struct cs_judged_limits *limits, const struct cs_causes *causes,
@@ -66,7 +71,7 @@ void cs_judge_by_years(const struct cs_judged_limits *limits, const struct cs_ca
             .judged_us = it->judged_us[period].value,
             .result = cs_result_of_downtime(it->judged_us[period],
                                             (double)limits->list[g].allowed)};
-        withhold(&limits->subjects[limits->list[g].subject], &verdicts[g]);
+        withhold(open_size_of(limits->subjects[limits->list[g].subject].target), &verdicts[g]);
     }
 }
 
@@ -571,7 +576,9 @@ static void judge_outages(struct cs_arena *arena, const struct cs_judged_limits 
             count = mark_recordings(arena, search, &limits->subjects[target_limit->subject],
                                     target_limit, marks, count);
             judge(arena, limits, g, marks, count, judged);
-            withhold(&limits->subjects[target_limit->subject], &judged.limit_verdicts[g]);
+            withhold(open_size_of(
+                         cs_target_of(design, limits->subjects[target_limit->subject].services[0])),
+                     &judged.limit_verdicts[g]);
             judged.limit_verdicts[g].operators_lost = operators_lost(
                 search, &limits->subjects[target_limit->subject], target_limit);
         }
@@ -644,6 +651,9 @@ static void judge_backups(struct cs_arena *arena, const struct cs_judged_limits 
         const double misses = rate.restored + rate.destroyed - verdict->all.common.per_year;
         verdict->all.misses = verdict->result == CS_TARGET_MISSED && misses > 0.0 ? misses : 0.0;
         verdict->after[CS_AFTER_OTHER].misses = verdict->all.misses;
+        const bool is_unrated = verdict->all.value > 0 &&
+                                cs_replica_lag_of(design, target) == CS_LAG_UNRATED;
+        withhold(is_unrated ? CS_OPEN_BIT_RATE : nullptr, verdict);
         if (losses.is_unknown && verdict->result == CS_TARGET_MET) {
             verdict->all.result = verdict->after[CS_AFTER_OTHER].result = CS_TARGET_UNDECIDED;
             verdict->result = CS_TARGET_UNDECIDED;

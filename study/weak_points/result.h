@@ -156,8 +156,8 @@ struct cs_failure_verdict {
     bool takes_control_room; /* the worst failure does, so only the other ones are judged */
     double misses;           /* a year, on the worst server, after the failures that have a rate */
     struct cs_common_excess common;
-    bool overwrites;     /* `value` is the video that a full standby loses in the longest repair */
-    bool lacks_bit_rate; /* it is undecided for that reason */
+    bool overwrites; /* `value` is the video that a full standby loses in the longest repair */
+    const char *open_size; /* why it is undecided, as in struct cs_service_target; or NULL */
     bool loses_recordings; /* the worst failure destroys the only copy of a server's recordings */
     /* The worst in the table, as long as that exists; NULL: no failure interrupts the service. */
     const struct cs_weak_failure *failure;
@@ -333,7 +333,7 @@ struct cs_weak_points {
     const char *const *unchecked; /* the other targets, as noun phrases */
     size_t n_unchecked;
     const char **undecided; /* the names whose verdict depends on a value that isn't given */
-    const char *unknown;    /* such a member of the design */
+    const char *why_undecided;
     size_t n_undecided;
     const char **untested; /* those of them that are about single failures */
     size_t n_untested;

@@ -145,20 +145,20 @@ void cs_verdicts_find(const struct cs_weak_search *search, struct cs_weak_points
     for (size_t i = 0; i < search->asked.count; i++) {
         judge_outages(search, &search->asked.list[i], &search->subjects[i]);
         bool any = false;
-        bool is_open = false;
+        const char *open = nullptr;
         size_t missed = 0; /* more than the table's if the service never works */
         for (enum cs_failure_type type = 0; type < CS_AFTER_MAINTENANCE; type++) {
             const struct cs_failure_verdict *it = &search->subjects[i].verdicts[type];
             any = any || it->result != CS_TARGET_NONE;
-            is_open = is_open || it->result == CS_TARGET_UNDECIDED;
+            open = it->result == CS_TARGET_UNDECIDED ? it->open_size : open;
             missed += it->result == CS_TARGET_MISSED ? it->n_missed_by : 0;
         }
         points->n_missed = missed > points->n_missed ? missed : points->n_missed;
-        if (is_open) {
+        if (open != nullptr) {
             points->undecided[points->n_undecided++] = search->asked.list[i].name;
-            points->unknown = "BitRate";
+            points->why_undecided = open;
         }
-        points->n_targets += any && !is_open ? search->asked.list[i].n_services : 0;
+        points->n_targets += any && open == nullptr ? search->asked.list[i].n_services : 0;
     }
     const struct cs_single_trial trial = {search->scenario, nullptr, false, &cs_serial_workers};
     const bool is_whole = cs_judge_by_failures(arena, &limits, trial, judged);
@@ -167,8 +167,8 @@ void cs_verdicts_find(const struct cs_weak_search *search, struct cs_weak_points
         const char *open = say_unchecked(search, &limits, g, judged.limit_verdicts[g].result);
         if (judged.limit_verdicts[g].result == CS_TARGET_UNDECIDED) {
             points->undecided[points->n_undecided++] = limits.subjects[limits.list[g].subject].name;
-            points->unknown = judged.limit_verdicts[g].all.lacks_bit_rate ? "BitRate"
-                                                                          : "BackupInterval";
+            const char *why = judged.limit_verdicts[g].all.open_size;
+            points->why_undecided = why != nullptr ? why : "the design gives no BackupInterval";
         } else if (open == nullptr && limits.list[g].kind == CS_LIMIT_DATA_LOSS) {
             losses[points->n_losses] = loss_of(search, &limits, g, &judged.limit_verdicts[g]);
             losses[points->n_losses++].accepted = limits.list[g].accepted;

@@ -106,6 +106,34 @@ Test(video_ledger, what_is_not_known_is_not_met)
     expect_lacks("@ campaign d.json --years 20 --width 900", 4, "bit rate", "BackupInterval");
 }
 
+#define SHARED(more)                                                                               \
+    " d.json --set 'XProtect.Components[Recording Server REC1].CameraSite=Site B' --width "        \
+    "900 " more
+
+Test(video_ledger, no_verdict_rests_on_a_link_that_may_not_suffice)
+{
+    /* REC1 is in Site A, and its 50 cameras in Site B send 200 Mbit/s over 150. */
+    expect_status(
+        "@ init design d.json --template xprotect --sites 2 --recording-servers 2 --cameras 100 "
+        "--bit-rate '4 Mbit/s' --bandwidth '150 Mbit/s'",
+        0);
+    expect_has("@ campaign --years 20" SHARED("--target Recording=99%"), 4,
+               "does not fit its link");
+    expect_has("@ run --runs 1 --fault 'PowerLoss N2'" SHARED("--target Recording=5m"), 4,
+               "does not fit its link");
+    expect_has("@ assess --years 20" SHARED(
+                   "--set XProtect.BitRate=null --set "
+                   "'XProtect.Components[Recording Server REC2].BitRate=4 Mbit/s' --set "
+                   "'XProtect.Components[Recording Server REC2].CameraSite=Site A'"),
+               0, "REC1 has no bit rate");
+    /* 60,000 KB/s are more than the SendRate of 50,000. */
+    expect_has(
+        "@ init design e.json --recovery-site >o; @ assess e.json --years 20 --width 900 --set "
+        "'SqlServer.Databases[AppData].LogRate=60000' --target 'SQL Server=data loss 1h after a "
+        "site failure'",
+        1, "falls behind without end");
+}
+
 Test(video_ledger, sizes_are_checked_and_have_a_reserve)
 {
     /* 400 Mbit/s with 20 % are 480, and with 50 % 600. Two days are 8.64 TB, which take 96 h. */

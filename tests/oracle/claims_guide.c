@@ -108,7 +108,8 @@
 #define TAKES(count)         OF_TAKEOVER("30", "cameras taken over~" count)
 #define RECORDS_ALL          OF_TAKEOVER("30", "video held~0") TAKES("10")
 #define RELEASES(bytes)                                                                            \
-    "40 link component/S~component/Recording Server~~~releases\n" OF_TAKEOVER("40", "video held~" bytes)
+    "40 link component/S~component/Recording Server~~~releases\n" \
+    OF_TAKEOVER("40", "video held~" bytes)
 #define MERGES(rate) RELEASES("10000000") OF_TAKEOVER("40", "merge rate~" rate)
 #define CAMERAS      "0 link cluster/C~network/Storage~~~cameras-on\n"
 #define CAMERAS_FAIL "10 fault network/Storage~~~~FailNetwork\n"

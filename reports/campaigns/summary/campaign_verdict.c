@@ -136,10 +136,6 @@ static enum cs_fixed_text headline_of_limit(const struct target *target)
     if (target->limit_verdict == CS_AVAILABILITY_UNTESTED) {
         return CS_T_SIZE_UNTESTED_HEAD;
     }
-    if (target->limit_verdict == CS_AVAILABILITY_UNDECIDED &&
-        target->service->target.lacks_bit_rate) {
-        return CS_T_SIZE_UNDECIDED_BIT_RATE;
-    }
     if (target->limit_verdict == CS_AVAILABILITY_UNDECIDED) {
         return cs_limit_in(target->service, target->kind)->is_judged ? CS_T_SIZE_UNDECIDED_BACKUPS
                                                                      : CS_T_SIZE_UNJUDGED;
@@ -158,6 +154,10 @@ static enum cs_fixed_text headline_of_limit(const struct target *target)
 
 static enum cs_fixed_text headline_of(const struct target *target)
 {
+    if (target->limit_verdict == CS_AVAILABILITY_UNDECIDED &&
+        target->service->target.open_size != nullptr) {
+        return CS_T_SIZE_OPEN_SIZE;
+    }
     if (target->kind != CS_CAMPAIGN_AVAILABILITY) {
         return headline_of_limit(target);
     }
@@ -204,7 +204,7 @@ static const char *say_headline(const struct cs_document *words,
         words, headline_of(first), {"name", cs_service_label(words, service->subject)},
         {"span", cs_service_downtime(words, service)},
         {"target", cs_say_availability(arena, target->availability, target->rule)},
-        {"figure", say_figure(words, service)},
+        {"figure", say_figure(words, service)}, {"why", target->open_size},
         {"limit", cs_say_span(arena, (double)cs_limit_of(service, first->kind))},
         {"failure", say_type(first->kind)}, {"worst", worst == nullptr ? "" : worst},
         {"cases", cs_say_cases(words, cs_judged(service, CS_CAMPAIGN_AVAILABILITY)->target.chance)},

@@ -30,14 +30,33 @@ static int largest_for(const struct cs_design *design, int standby)
     return largest;
 }
 
+/* The usual repair of a computer's hardware (docs/reference/failures.md). */
+constexpr cs_time USUAL_REPAIR = 8 * CS_HOUR;
+
+static void check_disk(struct cs_checking *c, int standby, int recorder, const cJSON *item)
+{
+    const struct cs_recorder *it = &c->design->components[recorder].recorder;
+    const double seconds = (double)c->design->components[standby].size.storage /
+                           cs_write_rate(it, it->cameras);
+    const bool is_short = seconds * CS_SECOND < USUAL_REPAIR;
+    CS_FIND_IF(is_short, c, CS_K_XP_STANDBY_DISK, item,
+               "The disk of %s holds only %s of the video of %s", server_of(c->design, standby),
+               cs_span_of(c, is_short ? (cs_time)seconds * CS_SECOND : 0),
+               server_of(c->design, recorder));
+}
+
 static void check_servers(struct cs_checking *c)
 {
     const struct cs_design *design = c->design;
     for (int i = 0; design->xprotect.has_bit_rates && i < design->n_components; i++) {
         const struct cs_component *it = &design->components[i];
         const cJSON *item = item_at(c->xprotect, "Components", i);
-        const int largest = it->size.intake == 0 ? CS_NONE : largest_for(design, i);
-        if (largest != CS_NONE) {
+        const int largest = (it->size.intake | it->size.storage) == 0 ? CS_NONE
+                                                                      : largest_for(design, i);
+        if (largest != CS_NONE && it->size.storage > 0) {
+            check_disk(c, i, largest, item);
+        }
+        if (largest != CS_NONE && it->size.intake > 0) {
             const int64_t sent = cs_intake_of(&design->components[largest].recorder);
             CS_FIND_IF(sent > it->size.intake, c, CS_K_XP_STANDBY_INTAKE, item,
                        "%s can take %s, but %s sends %s", server_of(design, i),

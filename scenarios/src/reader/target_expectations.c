@@ -12,6 +12,7 @@ static const struct keeper {
     const char *unstored;
 } keepers[] = {
 #define KEEPER(service, one, other, unstored) {service, {one, other}, unstored},
+#include "vocabulary/capacity.h"
 #include "vocabulary/keepers.def"
 #undef KEEPER
 };
@@ -55,6 +56,8 @@ static void add_databases(struct cs_arena *arena, const struct cs_design *design
     }
 }
 
+static const char open_link[] = CS_OPEN_LINK, open_bit_rate[] = CS_OPEN_BIT_RATE;
+
 void cs_target_find_data(struct cs_arena *arena, const struct cs_design *design,
                          struct cs_service_target *target)
 {
@@ -67,8 +70,11 @@ void cs_target_find_data(struct cs_arena *arena, const struct cs_design *design,
         const char *live = cs_client_types[CS_CLIENT_VIDEO].name;
         for (const struct cs_component *it = design->components;
              it < design->components + design->n_components; it++) {
-            target->lacks_bit_rate |= it->recorder.lacks_bit_rate &&
-                                      (it == recorder || strncmp(name, live, strlen(live)) == 0);
+            if (it == recorder || strncmp(name, live, strlen(live)) == 0) {
+                target->open_size = it->recorder.exceeds_link     ? open_link
+                                    : it->recorder.lacks_bit_rate ? open_bit_rate
+                                                                  : target->open_size;
+            }
         }
         if (keeper != nullptr) {
             add_databases(arena, design, keeper, target);

@@ -221,6 +221,11 @@ static void keep_title(struct cs_arena *arena, struct cs_need *need)
     need->failure = cs_arena_strdup(arena, need->failure);
 }
 
+static const char *server_name(const struct cs_design *design, const struct cs_component *it)
+{
+    return it->computer == CS_NONE ? it->name : design->computers[it->computer].name;
+}
+
 /* `by_domain`: what takeovers need; nullptr: there are none. Cards are fetched in time only if the
  * link can carry their video twice. */
 static void add_links(struct cs_arena *arena, const struct cs_design *design,
@@ -241,13 +246,19 @@ static void add_links(struct cs_arena *arena, const struct cs_design *design,
                                ? (struct cs_need){usual, cs_languages[0]->texts[why], 0}
                                : it.bandwidth;
             logged = load.log > logged.log ? load : logged;
+            it.unrated = load.unrated == CS_NONE
+                             ? it.unrated
+                             : server_name(design, &design->components[load.unrated]);
         }
         if (it.bandwidth.value > 0) {
             const double line = it.given > 0
                                     ? (double)it.given
                                     : cs_size_to_order(it.bandwidth.value, design->reserve_ppm);
             const double spare = line - (double)(logged.video + logged.log);
-            const double time = CS_LINK_PAUSE * (double)logged.log / (spare > 0 ? spare : 1);
+            const double time = logged.log == 0 ? 0
+                                                : CS_LINK_PAUSE * fmax((double)logged.log /
+                                                                           (spare > 0 ? spare : 1),
+                                                                       cs_catch_up_factor(design));
             it.catch_up = logged.log > 0 && (spare <= 0 || time > CS_YEAR) ? CS_NEVER
                                                                            : (cs_time)time;
             keep_title(arena, &it.bandwidth);
@@ -318,9 +329,7 @@ static void mark_unrated(const struct cs_design *design, const int64_t *intakes,
              k++) {
             const int standby = it->recorder.standbys[k];
             if (intakes[standby] > 0) {
-                kinds[kind[standby]].unrated = it->computer == CS_NONE
-                                                   ? it->name
-                                                   : design->computers[it->computer].name;
+                kinds[kind[standby]].unrated = server_name(design, it);
             }
         }
     }
