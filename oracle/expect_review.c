@@ -204,6 +204,26 @@ static bool has_flag(const struct cs_trace *trace, const char *subject, const ch
     return false;
 }
 
+/* Whether a standby of the recording has also replaced a server that has no bit rate. */
+static bool shares_with_unrated(const struct cs_trace *trace, const char *recording)
+{
+    const struct cs_record *const end = trace->records + trace->count;
+    for (const struct cs_record *own = trace->records; own < end; own++) {
+        if (own->kind != CS_KIND_NOTE || !cs_same_text(own->what, "cameras taken over") ||
+            !cs_same_text(own->subject, recording)) {
+            continue;
+        }
+        for (const struct cs_record *it = trace->records; it < end; it++) {
+            if (it->kind == CS_KIND_LINK && cs_same_text(it->what, "replaces") &&
+                cs_same_text(it->subject, own->object) &&
+                has_flag(trace, it->object, "LacksBitRate")) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 /* What the design leaves open, so that the run can't meet the target; nullptr: nothing. */
 static const char *open_question(const struct cs_observed *world, const struct cs_expect *it)
 {
@@ -217,6 +237,10 @@ static const char *open_question(const struct cs_observed *world, const struct c
     const int recorder = it->who.type == CS_OW_CLIENT ? cs_recorder_of(world, it->who.index) : -1;
     if (recorder < 0) {
         return nullptr;
+    }
+    if (it->form == TARGET_LOSS && it->outage.began != 0 &&
+        shares_with_unrated(world->trace, it->record->subject)) {
+        return "its standby also holds video that has no bit rate";
     }
     const char *name = world->components[recorder].name;
     const char *id = cs_arena_printf(world->arena, "component/%s", name);

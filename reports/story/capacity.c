@@ -64,6 +64,19 @@ static void say_merge(const struct cs_story *story, const struct cs_takeover *it
     }
 }
 
+/* A recording server without a bit rate that the standby has replaced; NULL. */
+static const char *unrated_on(const struct cs_story *story, const char *standby)
+{
+    const struct cs_records links = cs_records_about(story, CS_KIND_LINK, standby);
+    for (size_t i = 0; i < links.count; i++) {
+        if (cs_same_text(links.list[i]->what, "replaces") &&
+            cs_capacity_of(story, links.list[i]->object, "BitRate") == 0) {
+            return links.list[i]->object;
+        }
+    }
+    return nullptr;
+}
+
 /* `disk`: the most bytes that its standby has needed. */
 static void say_takeover(const struct cs_story *story, const struct cs_takeover *it, double disk,
                          struct cs_text *out)
@@ -207,7 +220,12 @@ const char *cs_capacity_text(const struct cs_story *story, const struct cs_outag
                         : first_end;
         intake += all.count > 0 ? (double)all.list->bit_rate * (double)all.list->cameras : 0;
     }
-    if (worst != nullptr) {
+    const char *unrated = worst == nullptr ? nullptr : unrated_on(story, worst->standby);
+    if (unrated != nullptr) {
+        SAY(CS_T_CAPACITY_UNDECIDED, {"name", cs_machine_name_of(story, worst->standby)},
+            {"server", cs_machine_name_of(story, unrated)});
+        say_cameras(story, worst, out);
+    } else if (worst != nullptr) {
         say_takeover(story, worst, most_needed(story, outages, worst->standby), out);
     }
     if (count > 1 && last_begin < first_end) {

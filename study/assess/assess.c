@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "campaign/uncertainty.h"
+#include "language/english/infrastructure.h"
 #include "study/architectures/build/outages.h"
 #include "study/architectures/candidates.h"
 #include "study/evaluation/chances.h"
@@ -370,6 +371,10 @@ static const char *say_premises(const struct cs_ends *ends)
                                                  end->evaluation->scenario->design, verdict)
                              : nullptr;
         if (it != nullptr && (all == nullptr || strstr(all, it) == nullptr)) {
+            it = is_after || ends->after == ends->before
+                     ? it
+                     : CS_FILLED(ends->search->arena, cs_languages[0], CS_T_CAPACITY_AS_DESIGNED,
+                                 {"text", it});
             all = all == nullptr ? it : cs_arena_printf(ends->search->arena, "%s %s", all, it);
         }
     }

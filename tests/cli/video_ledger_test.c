@@ -100,6 +100,10 @@ Test(video_ledger, what_is_not_known_is_not_met)
     expect_has("@ weak-points d.json --single-only", 4, "undecided");
     expect_has("@ run d.json --runs 1 --fault 'PowerLoss B' --width 900", 4, "has no bit rate");
     expect_status("@ run d.json --runs 1 --fault 'PowerLoss A'", 0);
+    expect_has("@ run d.json --runs 1 --fault 'PowerLoss A' --fault 'PowerOn A after 1h' --fault "
+               "'PowerLoss B after 1h' "
+               "--set Targets=null --target 'Recording on A=data loss 5m' --width 900",
+               4, "What S needs is undecided");
     expect_lacks(
         "@ campaign d.json --years 20 --set Targets=null --target Recording=99% --width 900", 4,
         "ndecided", "targets met");
