@@ -23,8 +23,10 @@ const PLANNED = 'Planned work';
 const ONCE = ['--json', '--runs', '1'];
 
 // What only the catalogue has: failures of several steps, and remedies such as switching a mirror. Each
-// comes with its component; a remedy and a failure of the whole site have none.
+// comes with its component; a remedy and a failure of the whole site have none. The page's events have
+// fixed times, which a procedure whose steps wait for each other doesn't have.
 const unlistedOf = ({ components, failures }) => failures
+    .filter(({ steps }) => steps.every(({ afterStep }) => afterStep === undefined))
     .filter(({ steps, planned, component }) => steps.length > 1 || (planned && component === null))
     .map(({ title, kind, steps, component }) => ({
         component: components.find(({ id }) => id === component),

@@ -36,6 +36,22 @@ function unlike(one, other) {
 }
 
 /**
+ * Whether two designs have a node in different places.
+ * @param {Json} one
+ * @param {Json} other
+ */
+function movesNodes(one, other) {
+    /** @type {Json[][]} */
+    const [nodes, others] = [one.Nodes ?? [], other.Nodes ?? []];
+    // A node whose name is gone has been renamed to the next new name, or removed.
+    const renamed = others.filter(it => !nodes.some(node => node.Name === it.Name));
+    return nodes.some(node => {
+        const same = others.find(it => it.Name === node.Name) ?? renamed.shift() ?? node;
+        return same.FaultDomain !== node.FaultDomain;
+    });
+}
+
+/**
  * A design doesn't say which of its usual values somebody has asked for.
  * @param {Editor} editor
  * @param {Options} options
@@ -82,6 +98,11 @@ export function violationOf(editor, start, steps) {
             other in all || !/^(sql-version|sql-edition|xprotect-product)$/.test(other));
         const options = fresh.design ? all : Object.fromEntries(stated);
         const like = fresh.design ? fresh : editor.make(options);
+        // Nodes may stay in their places where `init` would divide the new list differently.
+        if (name === 'nodes' && like.design && movesNodes(design, like.design) &&
+            !movesNodes(design, changed.design)) {
+            changed.design = like.design;
+        }
         const paths = like.refusal ? [like.refusal] : unlike(like.design, changed.design)
             .filter(path => fresh.design || !path.includes('Assumed'));
         if (paths.length > 0) {

@@ -41,8 +41,9 @@ const HALVES = {
  * @param {Json} advice
  */
 function replaysWith(design, advice) {
-    // Roles that fail back are no longer found on the other node.
-    const failsBack = advice.changes.some((/** @type {string} */ v) => v.endsWith('AutoFailbackType=1'));
+    // Roles that fail back, or that operators move back, are no longer found on the other node.
+    const failsBack = advice.changes.some((/** @type {string} */ value) =>
+        /(AutoFailbackType=1|KeepRolesTogether=true)$/.test(value));
     const replay = advice.row.replay.replace(/ --set "[^"]*\.OwnerNode=[^"]*"/g,
         (/** @type {string} */ placement) => (failsBack ? '' : placement));
     const changes = advice.id === 'runbook' ? advice.changes : ofDesign(advice.changes);

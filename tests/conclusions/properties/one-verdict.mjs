@@ -143,7 +143,8 @@ function withTypedLimit({ design, options, targets, random }) {
     const probe = design.edited('typed-probe', content => {
         content.Targets = { [subject]: Object.fromEntries(TYPES.map(type => [type, '1s'])) };
     });
-    const judged = /** @type {Json[]} */ (probe.weakPoints().verdicts).filter(it => it.outage?.longest_us > 0);
+    const judged = /** @type {Json[]} */ (probe.weakPoints().verdicts)
+        .filter(it => it.outage?.longest_us > 0);
     const bounded = judged.filter(it => !it.outage.ongoing);
     const worst = random.pick('type of failure', bounded.length > 0 ? bounded : judged);
     const seconds = random.pick('factor of the typed limit', NEAR) * worst.outage.longest_us / 1e6;
@@ -163,7 +164,8 @@ function suiteIsGreenIfAllIsWell(sample, expect) {
     const review = design.screen('check', '--strict');
     const isWell = assessment.exitStatus === 0 && review.exitStatus === 0;
     expect((suite.exitStatus === 0) === isWell,
-        isWell ? 'the suite is red, but assess and check pass' : 'the suite is green, but assess or check fails',
+        isWell ? 'the suite is red, but assess and check pass'
+            : 'the suite is green, but assess or check fails',
         suite, assessment, review);
 }
 
@@ -177,7 +179,8 @@ function splitRolesAreJudged(sample, expect) {
         return;
     }
     const together = design.weakPoints();
-    const apart = design.changed([`Groups[${roles.at(-1).Name}].OwnerNode=${nodes.at(-1).Name}`]).weakPoints();
+    const apart = design.changed([`Groups[${roles.at(-1).Name}].OwnerNode=${nodes.at(-1).Name}`])
+        .weakPoints();
     /** @type {(result: Json) => number} */
     const misses = result => Math.max(.../** @type {Json[]} */ (result.verdicts).map(it => it.missedBy));
     expect(misses(together) >= misses(apart),
