@@ -108,7 +108,7 @@ static bool is_table(const char *path)
     struct cs_text bytes = {0};
     const bool is_table = !cs_is_json_name(path) &&
                           cs_file_read_regular(path, CS_SHEET_FILE_BYTES, &bytes) == nullptr &&
-                          bytes.length > 0 &&
+                          bytes.length > 0 && !cs_is_own_result(bytes.bytes, bytes.length) &&
                           cs_recorders_is_table(bytes.bytes, bytes.length, is_sheet);
     cs_text_free(&bytes);
     return is_table;

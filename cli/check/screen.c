@@ -138,7 +138,6 @@ static void print_review(struct cs_paper *paper, const struct screen *screen)
                       CS_FILLED(screen->arena, cs_language_find("en"), CS_T_REVIEW_FIRST,
                                 {"headline", summary->headline}));
         print_findings(paper, screen, summary);
-        cs_paper_gap(paper);
     }
     cs_check_print_accepted(paper, screen->arena, review);
     if (summary->unknown != nullptr) {

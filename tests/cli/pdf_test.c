@@ -211,7 +211,7 @@ Test(pdf, whole_or_not_at_all)
     expect_is("rmdir o.pdf; for n in 1 2 3 4 5 6 7 8; do echo " EARLIER " >o.pdf; PATH=/none "
               "LD_PRELOAD=" CS_INJECT_LIBRARY " CS_INJECT=write:$n:ENOSPC @ report " TRACE
               " -o o.pdf 2>e; s=$?; grep -q 'cannot write to o.pdf: no space' e && break; done; "
-              "echo status $s; ls; head -c 9 o.pdf",
+              "echo status $s; ls; cat o.pdf",
               0, "status 3\ne\no.pdf\n" EARLIER "\n");
 }
 
