@@ -23,11 +23,14 @@ Test(weak_conclusions, a_cut_link_costs_half_its_repairs_and_failback_leaves_the
     expect_is("PATH=$PWD/bin:$PATH; sh -c \"$(jq -r '" CUT_LINK ".replay' j) --json\" |\n"
               "jq '.services[] | select(.id == \"client/Log in\") | .outages[-1].lasts'",
               0, "true\n");
+    /* Roles fail back when a node joins, so one that has failed over alone stays where it is. */
     expect_is("jq '.Groups += [{Name: \"Cluster Group\"}] |\n"
               "  .Groups[] += {PreferredOwners: [\"N1\"], AutoFailbackType: 1}' d.json >back.json\n"
               "@ weak-points back.json --single-only --json |\n"
               "jq -c '[.findings[].placement.condition] | unique'",
-              0, "[null,\"while Array B serves the disks\"]\n");
+              0,
+              "[null,\"while Array B serves the disks\",\"while Management Server runs in Room B\","
+              "\"while SQL Server runs in Room B\"]\n");
 }
 
 Test(weak_conclusions, the_worst_outage_is_the_longest_that_run_finds)
