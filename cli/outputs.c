@@ -147,37 +147,26 @@ const char *cs_output_evidence(const char *path)
                                                        : names[format];
 }
 
-static bool take_word_head(void *argument, const char *bytes, size_t length)
+struct head_test {
+    bool (*holds)(const char *bytes, size_t length);
+    bool result;
+};
+
+static bool take_head(void *argument, const char *bytes, size_t length)
 {
-    *(bool *)argument = cs_word_is_edited(bytes, length);
+    struct head_test *test = argument;
+    test->result = test->holds(bytes, length);
     return false;
 }
 
-static bool is_edited_word_file(const char *path)
+/* Tests the first piece of a file, which may be too large to be read whole. */
+static bool head_is(const char *path, bool (*holds)(const char *bytes, size_t length))
 {
-    bool is_edited = false;
-    struct cs_text why = {0};
-    if (cs_format_fits(path, ".docx")) {
-        (void)cs_os_read_pieces(path, take_word_head, &is_edited, &why);
-    }
-    cs_text_free(&why);
-    return is_edited;
-}
-
-static bool take_own_head(void *argument, const char *bytes, size_t length)
-{
-    *(bool *)argument = cs_is_own_result(bytes, length);
-    return false;
-}
-
-/* For a file that is too large to be read whole, such as a long trace. */
-static bool is_own_by_head(const char *path)
-{
-    bool is_own = false;
+    struct head_test test = {.holds = holds};
     struct cs_text why = {};
-    (void)cs_os_read_pieces(path, take_own_head, &is_own, &why);
+    (void)cs_os_read_pieces(path, take_head, &test, &why);
     cs_text_free(&why);
-    return is_own;
+    return test.result;
 }
 
 static bool is_input(const char *path)
@@ -203,7 +192,7 @@ static const char *at_stake(enum cs_output_kind kind, const char *path)
     if (cs_os_is_same(path, "/dev/stdout") || cs_os_is_same(path, "/dev/stderr")) {
         kind = CS_OUTPUT_WORKING; /* what such a stream has already stays */
     }
-    if (is_edited_word_file(path)) {
+    if (cs_format_fits(path, ".docx") && head_is(path, cs_word_is_edited)) {
         return "a Word file that was edited or made by another program";
     }
     const char *loss = kind == CS_OUTPUT_EXTENDED ? nullptr : cs_output_evidence(path);
@@ -225,7 +214,7 @@ static const char *at_stake(enum cs_output_kind kind, const char *path)
                                       !cs_is_own_result(bytes.bytes, bytes.length)));
             loss = loss == nullptr && is_foreign ? foreign : loss;
         }
-    } else if (kind == CS_OUTPUT_RESULT && !is_own_by_head(path)) {
+    } else if (kind == CS_OUTPUT_RESULT && !head_is(path, cs_is_own_result)) {
         loss = foreign;
     }
     cs_text_free(&bytes);

@@ -228,9 +228,6 @@ static bool shares_with_unrated(const struct cs_trace *trace, const char *record
 static const char *open_question(const struct cs_observed *world, const struct cs_expect *it)
 {
     const char *database = it->lost.seq != 0 ? it->record->object : nullptr;
-    if (has_flag(world->trace, database, "FallsBehind")) {
-        return "the replica cannot keep up with the log, and falls behind without end";
-    }
     if (has_flag(world->trace, database, "LacksBitRate")) {
         return "video without a bit rate shares the link of the replica";
     }

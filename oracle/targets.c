@@ -223,8 +223,10 @@ struct cs_lost_data cs_told_lost_data(const struct cs_observed *world, const cha
             } else if (starts_with(record->what, "the place of its backups")) {
                 backups |= copies_gone(world, i, off_is_destroyed);
             } else if (starts_with(record->what, "log that no other replica has") &&
-                       copies_gone(world, i, off_is_destroyed) != 0 && record->value > lost.most) {
-                lost.most = record->value;
+                       copies_gone(world, i, off_is_destroyed) != 0 &&
+                       (record->value > lost.most || record->value < 0)) {
+                lost.everything |= record->value < 0;
+                lost.most = record->value > lost.most ? record->value : lost.most;
                 lost.seq = record->seq;
             }
             open = open == nullptr && data == ALL_COPIES ? record : open;

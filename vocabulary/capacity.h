@@ -30,11 +30,9 @@
 
 /* Flags that a trace sets. A recording server has no bit rate, although sizes depend on it; of a
  * database: such a server shares the link of its replica. The live video of a recording server
- * doesn't fit its link. An asynchronous replica can't take the log of a database as fast as it is
- * written. */
+ * doesn't fit its link. */
 #define CS_SET_LACKS_BIT_RATE "LacksBitRate"
 #define CS_SET_EXCEEDS_LINK   "ExceedsLink"
-#define CS_SET_FALLS_BEHIND   "FallsBehind"
 
 /* Why a target can't be met for certain. */
 #define CS_OPEN_BIT_RATE "a recording server has no bit rate"

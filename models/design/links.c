@@ -6,7 +6,6 @@
 #include "models/design/capacity.h"
 
 constexpr int64_t KILOBYTE = 8000; /* bits */
-constexpr int64_t UNLIMITED = INT64_MAX;
 
 enum cs_crossing cs_crossing_of(const struct cs_design *design, int domain, int from, int to)
 {
@@ -75,14 +74,14 @@ struct cs_link_load cs_link_load_of(const struct cs_design *design, int domain,
 
 /* The narrowest link between two fault domains. */
 struct narrows {
-    int64_t spare; /* below 0 if it is overloaded; UNLIMITED: no link has a bandwidth */
+    int64_t spare; /* below 0 if it is overloaded; CS_UNLIMITED_RATE: no link has a bandwidth */
     double share;  /* of the video of cameras with cards that it can carry once more; at most 1 */
     bool is_unrated, is_choked; /* some video has no bit rate; live video alone is too much */
 };
 
 static struct narrows narrows_between(const struct cs_design *design, int from, int to)
 {
-    struct narrows least = {.spare = UNLIMITED, .share = 1};
+    struct narrows least = {.spare = CS_UNLIMITED_RATE, .share = 1};
     for (int d = 0; d < design->infrastructure.n_domains; d++) {
         const int64_t bandwidth = design->infrastructure.domains[d].bandwidth;
         const enum cs_crossing direction = bandwidth == 0 ? CS_NOT_CROSSING
@@ -116,8 +115,8 @@ static void limit_recorder(struct cs_design *design, int recorder)
     const struct narrows link = narrows_between(design, cs_camera_domain(design, recorder),
                                                 cs_component_domain(design, recorder));
     it->exceeds_link = link.is_choked;
-    it->lacks_bit_rate |= link.spare != UNLIMITED && it->bit_rate == 0;
-    if (link.spare != UNLIMITED && it->card_time > 0 && it->bit_rate > 0) {
+    it->lacks_bit_rate |= link.spare != CS_UNLIMITED_RATE && it->bit_rate == 0;
+    if (link.spare != CS_UNLIMITED_RATE && it->card_time > 0 && it->bit_rate > 0) {
         it->retrieval_rate = link.spare > 0 ? link.spare : 0;
         it->edge_storage = link.share < 1
                                ? (cs_time)((double)(it->card_time / CS_SECOND) * link.share) *
@@ -149,7 +148,7 @@ static void limit_replica(struct cs_design *design, int g, struct cs_replica *re
         most = it->group == g && rate > most ? rate : most;
         count += it->group == g;
     }
-    if (link.spare != UNLIMITED && most > 0) {
+    if (link.spare != CS_UNLIMITED_RATE && most > 0) {
         lower(&design->resources[group->resource].props[CS_P_SEND_RATE],
               most + (link.spare > 0 ? link.spare / count : 0), 1);
     }

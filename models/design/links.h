@@ -5,6 +5,8 @@
 
 #include "models/design/design.h"
 
+constexpr int64_t CS_UNLIMITED_RATE = INT64_MAX;
+
 /* A link carries its bandwidth in each direction. */
 enum cs_crossing { CS_INWARD, CS_OUTWARD, CS_DIRECTIONS, CS_NOT_CROSSING = CS_DIRECTIONS };
 
@@ -26,7 +28,7 @@ struct cs_link_load cs_link_load_of(const struct cs_design *design, int domain,
                                     enum cs_crossing direction);
 
 /* What the links between two fault domains have left beside that: below 0 if one is overloaded,
- * and INT64_MAX if none has a bandwidth. */
+ * and CS_UNLIMITED_RATE if none has a bandwidth. */
 int64_t cs_spare_between(const struct cs_design *design, int from, int to);
 
 /* How many times as long as a pause the slowest replica takes to catch up, by its rates of sending

@@ -44,11 +44,9 @@ void cs_set_sql(struct cs_world *w)
         const char *name = w->names.database[d];
         cs_set_props(w, name, CS_SCOPE_DATABASE, database->props);
         cs_set_timings(w, name, CS_SCOPE_DATABASE, database->timings);
-        const enum cs_replica_lag lag = cs_database_lag(w->design, d);
-        if (lag >= CS_LAG_UNRATED) {
-            cs_set_value(w, name,
-                         lag == CS_LAG_ENDLESS ? CS_SET_FALLS_BEHIND : CS_SET_LACKS_BIT_RATE, 1,
-                         CS_PROV_DERIVED, "the rates of the log and of its link");
+        if (cs_database_lag(w->design, d) == CS_LAG_UNRATED) {
+            cs_set_value(w, name, CS_SET_LACKS_BIT_RATE, 1, CS_PROV_DERIVED,
+                         "the rates of the log and of its link");
         }
         if (database->local_to != CS_NONE) {
             cs_set_text(w, name, "LocalTo", w->design->nodes[database->local_to].name,

@@ -471,7 +471,14 @@ void cs_synchronization_clock(struct cs_world *w, int actor, uint8_t trigger)
 
 /* ---- Failovers and restores ---- */
 
-static void tell_loss(struct cs_world *w, struct copy it, cs_time lost)
+/* The loss as a trace has it: -1, all data, for a replica that falls behind without end. */
+static cs_time loss_in_trace(const struct cs_world *w, struct copy it)
+{
+    const bool is_endless = design_of(w, it.group)->replicas[it.replica].falls_behind;
+    return is_endless && lost_by(w, it) > 0 ? -1 : lost_by(w, it);
+}
+
+static void tell_loss(struct cs_world *w, struct copy it)
 {
     uint64_t cause = w->kernel.state->cause;
     (void)cs_tell(w, (struct cs_record){
@@ -479,7 +486,7 @@ static void tell_loss(struct cs_world *w, struct copy it, cs_time lost)
                          .subject = w->names.database[it.database],
                          .object = w->names.node[design_of(w, it.group)->replicas[it.replica].node],
                          .what = "forced failover",
-                         .value = lost,
+                         .value = loss_in_trace(w, it),
                          .has_value = true});
     cs_because(&w->kernel, cause);
 }
@@ -494,14 +501,15 @@ void cs_tell_unsent_log(struct cs_world *w, uint32_t database, const struct cs_a
         bool is_left = !it.run->lacks_disk &&
                        cs_replica_destroyed(w->design, &design_of(w, g)->replicas[k], action) !=
                            CS_COPIES_ALL;
-        least = is_left && lost_by(w, it) < least ? lost_by(w, it) : least;
+        const cs_time lost = loss_in_trace(w, it) < 0 ? CS_TIME_MAX : lost_by(w, it);
+        least = is_left && lost < least ? lost : least;
     }
     if (least != CS_NEVER && least > 0) {
         (void)cs_tell(w, (struct cs_record){.kind = CS_KIND_NOTE,
                                             .cause = cause,
                                             .subject = w->names.database[database],
                                             .what = "log that no other replica has",
-                                            .value = least,
+                                            .value = least == CS_TIME_MAX ? -1 : least,
                                             .has_value = true});
     }
 }
@@ -513,7 +521,7 @@ void cs_synchronization_force(struct cs_world *w, int group, int replica)
         struct copy target = copy_of(w, d, replica);
         cs_time lost = lost_by(w, target);
         if (lost > 0) {
-            tell_loss(w, target, lost);
+            tell_loss(w, target);
         }
         for (int k = 0; k < design_of(w, group)->n_replicas; k++) {
             struct copy it = copy_of(w, d, k);

@@ -14,7 +14,6 @@
 #include "models/xprotect/standby.h"
 #include "vocabulary/capacity.h"
 
-constexpr int64_t UNLIMITED = INT64_MAX;
 constexpr double TICK = 1.0 / CS_SECOND; /* seconds */
 constexpr double ROUNDING = 1e-12;       /* of a sum of bytes */
 
@@ -176,7 +175,7 @@ static int64_t merge_rate(const struct cs_world *w, const struct cs_holding *it)
             return 0;
         }
     }
-    rate = rate > 0 ? rate : UNLIMITED;
+    rate = rate > 0 ? rate : CS_UNLIMITED_RATE;
     for (int d = 0; d < w->design->infrastructure.n_domains; d++) {
         const enum cs_crossing direction = w->design->infrastructure.domains[d].bandwidth == 0
                                                ? CS_NOT_CROSSING
@@ -216,7 +215,7 @@ static bool plan_holding(struct cs_world *w, struct cs_holding *it)
     it->write_rate = write_rate(w, it);
     it->second_bytes = it->write_rate > 0 ? it->write_rate : it->second_bytes;
     const int64_t rate = merge_rate(w, it);
-    if (!is_open(w, it) && (it->bytes == 0 || rate == UNLIMITED)) {
+    if (!is_open(w, it) && (it->bytes == 0 || rate == CS_UNLIMITED_RATE)) {
         set_loss(w, it, 0);
         if (it->is_merging || it->bytes > 0) {
             tell(w, it, CS_NOTE_MERGE_END, it->bytes, "X282");

@@ -196,6 +196,20 @@ static void say_slow_cards(const struct cs_story *story, const struct cs_outages
     }
 }
 
+/* Whether the run loses the data of a replica that falls behind without end. */
+static bool loses_endless_lag(const struct cs_story *story)
+{
+    const struct cs_records all = cs_records_of_both(story, CS_KIND_LOSS, CS_KIND_NOTE);
+    for (size_t i = 0; i < all.count; i++) {
+        const struct cs_record *it = all.list[i];
+        if (it->value < 0 && (cs_same_text(it->what, "forced failover") ||
+                              cs_same_text(it->what, "log that no other replica has"))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 const char *cs_capacity_text(const struct cs_story *story, const struct cs_outages *outages,
                              bool is_judged)
 {
@@ -234,6 +248,9 @@ const char *cs_capacity_text(const struct cs_story *story, const struct cs_outag
     }
     say_slow_cards(story, outages, out);
     say_retrieval(story, outages, out);
+    if (loses_endless_lag(story)) {
+        SAY(CS_T_CAPACITY_BEHIND, {"name", ""});
+    }
     if (is_judged && !story->is_real &&
         (worst == nullptr || (worst->lost == 0 && worst->taken == worst->cameras)) &&
         assumes_room(story)) {

@@ -399,10 +399,10 @@ static void say_step(const struct cs_story *story, const struct cs_record *r, st
 static void say_what_is_lost(const struct cs_story *story, const struct cs_record *r,
                              const char *of, struct cs_text *out)
 {
+    const bool is_forced = strcmp(r->what, "forced failover") == 0;
     if (r->has_value && r->value >= 0) {
         struct cs_text span = {0};
         cs_story_short_span(story, r->value, &span);
-        bool is_forced = strcmp(r->what, "forced failover") == 0;
         SAY(story, out,
             cs_is_part(r->object, CS_PT_PAIR_NODE) ? CS_T_SAY_LOST_ON_NODE
             : is_forced                            ? CS_T_SAY_LOST_BY_FORCE
@@ -410,7 +410,7 @@ static void say_what_is_lost(const struct cs_story *story, const struct cs_recor
             {"span", bytes_of(&span)}, {"whose", of}, {"since", r->what}, {"why", r->what},
             {"node", or_none(story, r->object)});
         cs_text_free(&span);
-    } else if (strcmp(r->what, "everything") == 0) {
+    } else if (is_forced || strcmp(r->what, "everything") == 0) {
         SAY(story, out, CS_T_SAY_LOST_ALL, {"whose", of});
     } else {
         SAY(story, out, CS_T_SAY_LOST, {"what", r->what}, {"whose", of});

@@ -68,9 +68,10 @@ Test(video_ledger, cards_count_as_far_as_they_can_be_fetched)
     expect_has(CARDS("200 Mbit/s"), 0, "no video is lost");
 }
 
-#define REPLICA(bandwidth)                                                                         \
-    " d.json --set 'FaultDomains[Site B].Bandwidth=" bandwidth "' "                                \
+#define OVER_LINK(bandwidth)                                                                       \
+    " --set 'FaultDomains[Site B].Bandwidth=" bandwidth "' "                                       \
     "--set 'SqlServer.Databases[AppData].LogRate=5000' --width 900"
+#define REPLICA(bandwidth) " d.json" OVER_LINK(bandwidth)
 
 Test(video_ledger, a_replica_that_falls_behind_meets_no_limit)
 {
@@ -80,6 +81,12 @@ Test(video_ledger, a_replica_that_falls_behind_meets_no_limit)
                   0);
     expect_has("@ assess --years 20" REPLICA("30 Mbit/s"), 1, "falls behind without end",
                "to 48 Mbit/s");
+    expect_has("echo '{\"design\":\"d.json\",\"until\":\"1h\",\"actions\":["
+               "{\"at\":\"1m\",\"do\":\"FailDomain\",\"domain\":\"Site A\"},"
+               "{\"at\":\"5m\",\"do\":\"Start-ClusterNode\",\"node\":\"N3\",\"forceQuorum\":true},"
+               "{\"at\":\"9m\",\"do\":\"Switch-SqlAvailabilityGroup\",\"group\":\"SQL Server\","
+               "\"allowDataLoss\":true}]}' >s.json; @ run s.json" OVER_LINK("30 Mbit/s"),
+               1, "falls behind without end", "Data loss: all of AppData");
     expect_has("@ check --strict" REPLICA("30 Mbit/s"), 1,
                "can carry 30 Mbit/s, but the log of the databases needs 40 Mbit/s");
     expect_has("@ assess --years 20" REPLICA("50 Mbit/s"), 0, "The lag of the replica is assumed");
