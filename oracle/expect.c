@@ -294,6 +294,7 @@ void cs_expect_count_outage(struct cs_expects *expects, struct cs_expect *it,
         count->root = cs_told_failure_type(expects->world, count->began);
         count->length = cs_expect_is_loss(it) ? -edge_storage(expects->world, it->who, count->root)
                                               : 0;
+        count->length += it->destroyed != nullptr && it->destroyed->t_us == now ? it->destroyed->value : 0;
     } else if (count->since >= 0) {
         count->length += now - count->since;
         it->longest_seq = count->length > it->longest ? count->began : it->longest_seq;
@@ -340,6 +341,7 @@ static void see_overwriting(struct cs_expects *expects, const struct cs_record *
             destroys ? CS_AFTER_STORAGE : cs_told_failure_type(expects->world, note->seq);
         const bool counts = it->counting && cs_expect_is_loss(it) &&
                             cs_expect_limits(expects, it, type);
+        it->destroyed = destroys && counts ? note : it->destroyed;
         if (destroys && counts && note->value > it->longest) {
             it->longest = note->value;
             it->longest_seq = note->seq;

@@ -106,7 +106,8 @@ struct cs_expect {
     uint64_t unreached_seq;
     const struct cs_record *full; /* the note since which a standby overwrites its video; NULL */
     cs_time overwritten, overwritten_now; /* video lost that way: before that note, and in all */
-    uint64_t longest_seq;                 /* the record with which the longest outage began */
+    const struct cs_record *destroyed; /* the video of a standby, which a gap may continue; NULL */
+    uint64_t longest_seq;              /* the record with which the longest outage began */
     unsigned loss_after;      /* "DataLossAfter": 1 << t for each type of failure; 0: all */
     struct cs_lost_data lost; /* of a database */
     struct cs_expect_verdict *verdict;

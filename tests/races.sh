@@ -16,7 +16,7 @@ known="cli/test.c cli/test/random/random.c cli/workers.c"
 [ "$users" = "$known" ] || { echo "the users of the pool have changed: $users"; bad=1; }
 
 in_parallel() {
-    "$program" "$@" --jobs 4 >"$folder/out" 2>&1 && return
+    "$program" "$@" --jobs 4 >"$folder/out" 2>&1 && [ -s "$folder/out" ] && return
     echo "clustersim $*: exit status $?"
     head -n 60 "$folder/out"
     bad=1

@@ -133,7 +133,8 @@ static void lower(struct cs_setting *rate, int64_t bits, int64_t least)
     }
 }
 
-/* SendRate holds for each database, so the one with most log decides how much they may send.
+/* SendRate holds for each database, so the one with most log decides how much they may send. It
+ * gets as much of the spare bandwidth as it has of the log.
  * `send_rate`: before any link has lowered it. */
 static void limit_replica(struct cs_design *design, int g, struct cs_replica *replica,
                           int64_t send_rate)
@@ -141,16 +142,17 @@ static void limit_replica(struct cs_design *design, int g, struct cs_replica *re
     struct cs_availability_group *group = &design->sql.groups[g];
     const struct narrows link = narrows_between(design, replica_domain(design, g, group->primary),
                                                 cs_machine_domain(design, replica->node));
-    int64_t most = 0, count = 0;
+    int64_t most = 0;
     for (int d = 0; d < design->sql.n_databases; d++) {
         const struct cs_database *it = &design->sql.databases[d];
         const int64_t rate = it->props[CS_P_LOG_RATE].value * KILOBYTE;
         most = it->group == g && rate > most ? rate : most;
-        count += it->group == g;
     }
     if (link.spare != CS_UNLIMITED_RATE && most > 0) {
         lower(&design->resources[group->resource].props[CS_P_SEND_RATE],
-              most + (link.spare > 0 ? link.spare / count : 0), 1);
+              most +
+                  (int64_t)(fmax((double)link.spare, 0) * (double)most / (double)log_of(design, g)),
+              1);
     }
     const bool trails = replica != &group->replicas[group->primary] &&
                         (!replica->is_synchronous ||

@@ -48,7 +48,6 @@ static void add_row(const struct table *table, const char *name, enum cs_fixed_t
               : unrated != nullptr       ? CS_INK_DOUBT
                                          : CS_INK_GOOD,
               unrated != nullptr        ? CS_SAID(words, CS_T_NEEDS_UNRATED, {"name", unrated})
-              : what == CS_T_NEEDS_CARD ? CS_SAID(words, CS_T_NEEDS_GAP, {"span", span})
               : need.failure == nullptr ? cs_doc_fixed(words, CS_T_NEEDS_SEVERAL)
               : is_disk ? CS_SAID(words, CS_T_NEEDS_FOR, {"failure", need.failure}, {"span", span})
                         : need.failure);
@@ -95,7 +94,7 @@ static bool is_empty(const struct cs_failover_needs *needs)
 
 static bool has_sizes(const struct cs_failover_needs *needs)
 {
-    bool has = false;
+    bool has = needs->given_card > 0;
     for (size_t i = 0; i < needs->n_standbys; i++) {
         has = has || needs->standbys[i].given_disk > 0 || needs->standbys[i].given_intake > 0;
     }
@@ -136,8 +135,8 @@ void cs_assessment_add_needs(const struct cs_assessment_layout *layout)
     for (const struct cs_standby_need *it = needs->standbys; it < needs->standbys + shown; it++) {
         add_standby(&table, it);
     }
-    add_row(&table, cs_doc_fixed(document, CS_T_NEEDS_CAMERA), CS_T_NEEDS_CARD, needs->card, 0,
-            nullptr);
+    add_row(&table, cs_doc_fixed(document, CS_T_NEEDS_CAMERA), CS_T_NEEDS_CARD, needs->card,
+            needs->given_card, nullptr);
     for (size_t i = 0; i < needs->n_links; i++) {
         const struct cs_link_need *it = &needs->links[i];
         add_row(&table, CS_SAID(document, CS_T_NEEDS_LINK, {"name", it->name}),
@@ -193,7 +192,7 @@ void cs_needs_json(struct cs_text *out, const struct cs_failover_needs *needs)
     const struct cs_need unknown = {};
     cs_json_begin(out, "capacity", "{");
     cs_json_integer(out, "reserve_ppm", needs->reserve_ppm);
-    put_need(out, "card_bytes", needs->card, 0, needs->reserve_ppm);
+    put_need(out, "card_bytes", needs->card, needs->given_card, needs->reserve_ppm);
     cs_json_begin(out, "standbys", "[");
     for (const struct cs_standby_need *it = needs->standbys;
          it < needs->standbys + needs->n_standbys; it++) {

@@ -591,13 +591,25 @@ static const char *names_in(const struct teller *teller, const struct cs_key_eve
     return cs_name_list_and(teller->report, &names);
 }
 
+/* Whether the new owner of a role is paused, so that it starts nothing. */
+static bool is_to_paused_node(const struct cs_story *story, const struct cs_record *move)
+{
+    const struct cs_records states = cs_records_about(story, CS_KIND_STATE, move->to);
+    bool is = false;
+    for (size_t i = 0; i < states.count && states.list[i]->seq < move->seq; i++) {
+        is = cs_same_text(states.list[i]->to, "Paused");
+    }
+    return is && cs_same_text(move->what, "NodeDown");
+}
+
 static void tell_move(const struct teller *teller, struct cs_key_event *event, bool together)
 {
     const struct cs_record *record = event->records[0];
     const struct cs_record *last = event->records[event->count - 1];
-    enum cs_fixed_text text = record->from == nullptr            ? CS_T_STEP_PLACE
-                              : event->kind == CS_EVENT_FAILOVER ? CS_T_STEP_FAILOVER
-                                                                 : CS_T_STEP_MOVE;
+    enum cs_fixed_text text = record->from == nullptr                    ? CS_T_STEP_PLACE
+                              : is_to_paused_node(teller->story, record) ? CS_T_STEP_TO_PAUSED
+                              : event->kind == CS_EVENT_FAILOVER         ? CS_T_STEP_FAILOVER
+                                                                         : CS_T_STEP_MOVE;
     event->text = FILLED(teller, text, {"names", names_in(teller, event, 0)},
                          {"count", together ? "2" : "1"}, {"to", cs_story_name(record->to)});
     if (together && last->t_us - record->t_us >= CS_SECOND) {

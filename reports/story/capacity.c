@@ -55,6 +55,9 @@ static void say_cameras(const struct cs_story *story, const struct cs_takeover *
 static void say_merge(const struct cs_story *story, const struct cs_takeover *it,
                       struct cs_text *out)
 {
+    if (it->merge != nullptr && it->destroyed != nullptr && it->destroyed->seq > it->merge->seq) {
+        return;
+    }
     if (it->is_merge_stalled) {
         SAY(CS_T_CAPACITY_MERGE_STALLS, {"name", cs_machine_name_of(story, it->standby)});
     } else if (it->merge != nullptr && (it->merged != nullptr || it->merge->has_value)) {

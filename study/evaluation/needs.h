@@ -42,7 +42,8 @@ struct cs_failover_needs {
     const struct cs_link_need *links; /* only those that video or a log crosses */
     size_t n_links;
     bool is_continuous;  /* all cameras record all the time */
-    struct cs_need card; /* of the camera that needs most, for the `length` that it is to hold */
+    struct cs_need card; /* of the camera that needs most, for its longest gap */
+    int64_t given_card;  /* of that camera */
     int32_t reserve_ppm; /* for growth */
 };
 

@@ -67,7 +67,7 @@ Test(in_service, an_imported_design_keeps_the_state_of_its_export)
     expect_has(EXPORT(".Interfaces[0].State = 1"), 0, "cannot fail over now: NODE1 is cut off");
     expect_status(LOSE_NODE2, 1);
     expect_has(EXPORT(".Nodes[0].State = 2"), 0, "cannot fail over now: NODE1 is paused");
-    expect_status(LOSE_NODE2, 1);
+    expect_has(LOSE_NODE2 WIDE, 1, "stay offline on NODE1, which is paused");
     expect_has(EXPORT("(.Resources[] | select(.Name | test(\"Witness|Quorum\"))).State = 4"), 0,
                "cannot fail over now: the witness");
     expect_status("@ check d.json", 1);

@@ -50,6 +50,14 @@ Test(video_ledger, a_standby_loses_its_video_with_its_storage)
     expect_has(RUN(FIRST "{\"at\":\"30h\",\"do\":\"FailVideoStorage\","
                          "\"component\":\"Failover Recording Server FOREC1\"}"),
                1, "FOREC1 loses 15 h");
+    expect_lacks("@ run s.json --runs 1 --width 900", 1, "FOREC1 loses", "The merge takes");
+    /* The 2 h before the failure are destroyed, and the 2 h until the repair aren't recorded. */
+    expect_has(
+        "sed -i "
+        "'s/\"30h\"\\(.*\\)\"FailVideoStorage\"\\(.*}\\)]/\"121m\"\\1\"FailVideoStorage\"\\2,"
+        "{\"at\":\"241m\"\\1\"RepairVideoStorage\"\\2]/' s.json; "
+        "@ run s.json --runs 1 --width 900 --set Targets=null --target 'Recording=data loss 3h'",
+        1, "3 h 59 min of data lost");
 }
 
 #define CARDS(bandwidth)                                                                           \
@@ -66,6 +74,17 @@ Test(video_ledger, cards_count_as_far_as_they_can_be_fetched)
     expect_has(CARDS("90 Mbit/s"), 1, "8 h of data lost", "never ends");
     expect_has(CARDS("150 Mbit/s"), 1, "3 h of data lost", "only 5 h");
     expect_has(CARDS("200 Mbit/s"), 0, "no video is lost");
+}
+
+Test(video_ledger, a_card_is_sized_for_the_longest_gap)
+{
+    /* The longest repair takes 2 d, in which 4 Mbit/s are 86.4 GB, whatever card there is. */
+    expect_is(
+        "for it in 32 260; do @ init design --template xprotect --cameras 50 --bit-rate 4Mbps "
+        "--failover-recording-servers 0 --edge-storage ${it}GB >d.json; "
+        "@ assess d.json --years 5 --json --forbid standby --forbid edge-storage | "
+        "jq -c '.capacity.card_bytes | [.needed, .given | . / 1e9 | floor]'; done",
+        0, "[86,32]\n[86,260]\n");
 }
 
 #define OVER_LINK(bandwidth)                                                                       \
@@ -93,6 +112,12 @@ Test(video_ledger, a_replica_that_falls_behind_meets_no_limit)
     expect_is("@ assess --years 20 --json" REPLICA(
                   "50 Mbit/s") " | jq '.capacity.links[1].catchUp_us / 36e8'",
               0, "4\n");
+    /* A second database without log takes none of the 10 Mbit/s. */
+    expect_is("@ assess --years 20 --json --set "
+              "'SqlServer.Databases[+]={\"Name\":\"Idle\",\"LogRate\":0}' "
+              "--set 'SqlServer.AvailabilityGroups[0].Databases[+]=Idle'" REPLICA(
+                  "50 Mbit/s") " | jq '.capacity.links[1].catchUp_us / 36e8'",
+              0, "4\n");
 }
 
 Test(video_ledger, what_is_not_known_is_not_met)
@@ -115,6 +140,16 @@ Test(video_ledger, what_is_not_known_is_not_met)
         "@ campaign d.json --years 20 --set Targets=null --target Recording=99% --width 900", 4,
         "ndecided", "targets met");
     expect_lacks("@ campaign d.json --years 20 --width 900", 4, "bit rate", "BackupInterval");
+}
+
+Test(video_ledger, a_link_has_no_size_while_a_takeover_over_it_has_no_bit_rate)
+{
+    expect_is("printf 'Recorder,Cameras,Bit rate,Role,Site\\nA,50,4 "
+              "Mbit/s,,N\\nB,80,,,N\\nS,,,Standby,W\\n' "
+              ">t.csv; @ init design d.json --recorders t.csv >o; "
+              "@ assess d.json --years 5 --json --forbid standby | jq -c "
+              "'[.capacity.links[].bandwidth_bps]'",
+              0, "[null,null]\n");
 }
 
 #define SHARED(more)                                                                               \

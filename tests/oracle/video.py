@@ -60,7 +60,10 @@ def main() -> int:
             actions = [step for _ in range(draw.randint(2, 7)) for step in fault(draw)]
             scenario = {"design": "../d.json", "changes": sizes(draw), "until": "12h", "actions": actions}
             (folder / "tests" / f"{seed}.json").write_text(json.dumps(scenario), encoding="utf-8")
-        return subprocess.run([program, "test", "tests"], cwd=folder, check=False).returncode
+        result = subprocess.run([program, "test", "tests"], cwd=folder, check=False,
+                                stdout=subprocess.PIPE, text=True)
+        print(result.stdout, end="")
+        return result.returncode or int(f" {count} test case" not in result.stdout.replace(",", ""))
 
 
 if __name__ == "__main__":

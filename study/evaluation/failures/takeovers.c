@@ -7,6 +7,7 @@
 
 #include "campaign/takeovers.h"
 #include "language/english/findings.h"
+#include "models/design/protection.h"
 #include "models/xprotect/capacity.h"
 #include "sim/base/map.h"
 #include "vocabulary/capacity.h"
@@ -226,6 +227,22 @@ static const char *server_name(const struct cs_design *design, const struct cs_c
     return it->computer == CS_NONE ? it->name : design->computers[it->computer].name;
 }
 
+/* A recording server without a bit rate whose video crosses the link, to itself or to a standby;
+ * nullptr. */
+static const char *unrated_over(const struct cs_design *design, int domain)
+{
+    for (int i = 0; design->xprotect.has_bit_rates && i < design->n_components; i++) {
+        const struct cs_recorder *it = &design->components[i].recorder;
+        for (int k = -1; it->cameras > 0 && it->bit_rate == 0 && k < it->n_standbys; k++) {
+            if (cs_video_crossing(design, domain, i, k < 0 ? i : it->standbys[k]) !=
+                CS_NOT_CROSSING) {
+                return server_name(design, &design->components[i]);
+            }
+        }
+    }
+    return nullptr;
+}
+
 /* `by_domain`: what takeovers need; nullptr: there are none. Cards are fetched in time only if the
  * link can carry their video twice. */
 static void add_links(struct cs_arena *arena, const struct cs_design *design,
@@ -234,7 +251,8 @@ static void add_links(struct cs_arena *arena, const struct cs_design *design,
     struct cs_link_need *links = nullptr;
     for (int d = 0; d < design->infrastructure.n_domains; d++) {
         const struct cs_domain *domain = &design->infrastructure.domains[d];
-        struct cs_link_need it = {.name = domain->name, .given = domain->bandwidth};
+        struct cs_link_need it = {
+            .name = domain->name, .given = domain->bandwidth, .unrated = unrated_over(design, d)};
         struct cs_link_load logged = {};
         it.bandwidth = by_domain == nullptr ? it.bandwidth : by_domain[d].bandwidth;
         for (enum cs_crossing direction = 0; direction < CS_DIRECTIONS; direction++) {
@@ -246,9 +264,6 @@ static void add_links(struct cs_arena *arena, const struct cs_design *design,
                                ? (struct cs_need){usual, cs_languages[0]->texts[why], 0}
                                : it.bandwidth;
             logged = load.log > logged.log ? load : logged;
-            it.unrated = load.unrated == CS_NONE
-                             ? it.unrated
-                             : server_name(design, &design->components[load.unrated]);
         }
         if (it.bandwidth.value > 0) {
             const double line = it.given > 0
@@ -274,7 +289,7 @@ static int64_t merge_rate_of(const struct cs_design *design, int standby, int re
     const int64_t own = design->components[standby].size.merge_rate;
     const int64_t link = cs_spare_between(design, cs_component_domain(design, standby),
                                           cs_component_domain(design, recorder));
-    return own > 0 && own < link ? own : link == INT64_MAX ? 0 : link > 0 ? link : 1;
+    return own > 0 && own < link ? own : link == CS_UNLIMITED_RATE ? 0 : link > 0 ? link : 1;
 }
 
 static void add_merge(const struct cs_design *design, const struct cs_single_takeover *it,
@@ -304,16 +319,69 @@ static bool is_sized(const struct cs_design *design)
     return is;
 }
 
-static struct cs_failover_needs needs_of_cameras(const struct cs_design *design)
+/* Whether cards are meant to fill a gap in the recording after this failure. */
+static bool cards_fill(const struct cs_design *design, const struct cs_weak_service *recording,
+                       const struct cs_recorder *recorder, const struct cs_weak_failure *failure)
 {
+    const struct cs_service_target *target = recording->target;
+    const bool have_power = failure->after != CS_AFTER_SITE ||
+                            (cs_count_domains(design, CS_DOMAIN_SITE) > 1 &&
+                             recorder->camera_site == 0); /* X238 */
+    return recorder->card_time > 0 && have_power && !failure->is_common_cause &&
+           (target == nullptr || target->losses.count == 0 ||
+            cs_limits_loss_after(target, failure->after));
+}
+
+/* A card must hold the longest gap that a single failure leaves in the recording of its camera. */
+static void add_card(struct cs_arena *arena, const struct cs_weak_search *table,
+                     struct cs_failover_needs *needs)
+{
+    const struct cs_design *design = table->scenario->design;
+    struct cs_simulator *simulator = cs_weak_simulator(table->arena, table);
+    for (size_t i = 0; i < table->count; i++) {
+        const struct cs_failure *failure = table->singles[i].failure;
+        if (!cs_can_be_second(&table->failures[i]) || failure->repaired_as == nullptr) {
+            continue;
+        }
+        const struct cs_repair_draws *draws = cs_repair_draws_of(table->arena, design, failure);
+        cs_run_with_repair(
+            simulator, failure, 0,
+            (struct cs_response){draws->longest_repair, draws->reactions[CS_REPAIR_DRAWS - 1]});
+        for (size_t s = 0; s < table->n_services; s++) {
+            const struct cs_component *it = cs_recorder_of_service(design, table->services[s].id);
+            const struct cs_downtime gap = cs_simulator_downtime(simulator, table->measured[s]);
+            if (it == nullptr || gap.lasts ||
+                !cards_fill(design, &table->services[s], &it->recorder, &table->failures[i])) {
+                continue;
+            }
+            const double rate = (double)it->recorder.bit_rate / 8 / CS_SECOND;
+            if (rate * (double)gap.longest > needs->card.value) {
+                needs->card = (struct cs_need){rate * (double)gap.longest, failure->title,
+                                               gap.longest};
+                needs->given_card = (int64_t)(rate * (double)it->recorder.card_time + 0.5);
+            }
+        }
+    }
+    keep_title(arena, &needs->card);
+    cs_simulator_free(simulator);
+}
+
+static struct cs_failover_needs needs_of_cameras(struct cs_arena *arena,
+                                                 const struct cs_scenario *scenario)
+{
+    const struct cs_design *design = scenario->design;
     struct cs_failover_needs needs = {.is_continuous = design->xprotect.has_bit_rates,
                                       .reserve_ppm = design->reserve_ppm};
+    bool has_cards = false;
     for (int i = 0; i < design->n_components; i++) {
         const struct cs_recorder *it = &design->components[i].recorder;
-        const double bytes = (double)it->bit_rate / 8 * (double)it->card_time / CS_SECOND;
         needs.is_continuous &= it->bit_rate == 0 || it->recorded_ppm == 1000000;
-        needs.card = bytes > needs.card.value ? (struct cs_need){bytes, nullptr, it->card_time}
-                                              : needs.card;
+        has_cards |= it->bit_rate > 0 && it->card_time > 0;
+    }
+    if (has_cards) {
+        struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
+        add_card(arena, cs_weak_search_begin(scratch, scenario, 1), &needs);
+        cs_arena_free(scratch);
     }
     return needs;
 }
@@ -339,7 +407,7 @@ struct cs_failover_needs cs_failover_needs_of(struct cs_arena *arena,
                                               const struct cs_scenario *scenario)
 {
     const struct cs_design *design = scenario->design;
-    struct cs_failover_needs needs = needs_of_cameras(design);
+    struct cs_failover_needs needs = needs_of_cameras(arena, scenario);
     if (!design->xprotect.has_bit_rates || design->xprotect.n_standbys == 0) {
         if (is_sized(design)) {
             add_links(arena, design, nullptr, &needs);
