@@ -10,6 +10,9 @@
 /* When a takeover begins and ends: value = the bytes that the standby holds of this recording. */
 #define CS_NOTE_VIDEO_HELD "video held"
 
+/* value = 0: the standby is cut off from the cameras, and writes nothing; 1: that is over. */
+#define CS_NOTE_VIDEO_ARRIVES "video arrives"
+
 /* When a takeover ends: value = the bytes of a disk that would have lost nothing during it. */
 #define CS_NOTE_DISK_NEEDED "disk needed"
 

@@ -18,7 +18,7 @@ struct cs_draft_replica {
     int node;
     bool is_synchronous, is_automatic;
     int64_t session_timeout; /* seconds */
-    int64_t suspended_for;   /* seconds; 0: it isn't suspended */
+    int64_t suspended_for;   /* seconds without data movement; 0: it has some */
     int n_joined;            /* databases of the group that its instance has reported */
     bool is_behind;
 };
@@ -129,9 +129,9 @@ static void read_copy(struct cs_draft_replica *replica, const struct cs_draft_da
                       const struct cs_export_row *row)
 {
     replica->n_joined++;
-    replica->is_behind |= !cs_same_name(cs_export_text(row, "synchronization_state_desc"),
-                                        "SYNCHRONIZED");
-    if (number_in(row, "is_suspended", 0) == 0) {
+    const char *state = cs_export_text(row, "synchronization_state_desc");
+    replica->is_behind |= !cs_same_name(state, "SYNCHRONIZED");
+    if (number_in(row, "is_suspended", 0) == 0 && !cs_same_name(state, "NOT SYNCHRONIZING")) {
         return;
     }
     int64_t lag = idle_time(row) - database->idle_on_primary;
@@ -437,10 +437,9 @@ static void note_replicas(struct cs_draft *draft, struct cs_draft_availability *
                           "The export has no state of [replica|replicas] {}. In the design, [it "
                           "is|they are] healthy.",
                           name);
-        } else if (it->suspended_for > 0
-                       ? it == primary
-                       : it->n_joined < group->n_databases ||
-                             (it->is_behind && it->is_synchronous && primary->is_synchronous)) {
+        } else if (it->suspended_for + primary->suspended_for == 0 &&
+                   (it->n_joined < group->n_databases ||
+                    (it->is_behind && it->is_synchronous && primary->is_synchronous))) {
             cs_draft_note(draft, CS_IMPORT_ATTENTION, CS_DRAFT_ESSENTIAL,
                           "Not all databases of {} were joined and synchronized at the export. In "
                           "the design they are, so a real failover may fail or lose data.",
@@ -566,18 +565,24 @@ static bool lacks_login(struct cs_draft *draft, const struct cs_draft_replica *r
 }
 
 static void put_replica(struct cs_draft *draft, struct cs_text *out,
-                        const struct cs_draft_replica *replica, bool is_primary)
+                        const struct cs_draft_replica *replica,
+                        const struct cs_draft_replica *primary)
 {
+    const bool is_primary = replica == primary;
+    /* A suspension on the primary stops the data movement to all secondaries. */
+    const int64_t suspended_for = replica->suspended_for == 0 && primary->suspended_for > 0
+                                      ? ASSUMED_SUSPENSION_S
+                                      : replica->suspended_for;
     const char *node = draft->nodes[replica->node].name;
     cs_json_begin(out, nullptr, "{");
     cs_json_text(out, "Node", node);
     cs_json_text(out, "AvailabilityMode",
                  replica->is_synchronous ? "SYNCHRONOUS_COMMIT" : "ASYNCHRONOUS_COMMIT");
     cs_json_text(out, "FailoverMode", replica->is_automatic ? "AUTOMATIC" : "MANUAL");
-    if (replica->suspended_for > 0 && !is_primary) {
+    if (suspended_for > 0 && !is_primary) {
         cs_json_text(out, "State", "Suspended");
         cs_json_text(out, "SuspendedFor",
-                     cs_arena_printf(draft->arena, "%" PRId64 "s", replica->suspended_for));
+                     cs_arena_printf(draft->arena, "%" PRId64 "s", suspended_for));
     }
     if (!is_primary && lacks_login(draft, replica)) {
         cs_json_flag(out, "HasLogins", false);
@@ -603,7 +608,7 @@ static void put_group(struct cs_draft *draft, struct cs_text *out,
     cs_text_puts(out, "]");
     cs_json_begin(out, "Replicas", "[");
     for (int k = 0; k < group->n_replicas; k++) {
-        put_replica(draft, out, &group->replicas[k], &group->replicas[k] == primary_of(group));
+        put_replica(draft, out, &group->replicas[k], primary_of(group));
     }
     cs_text_puts(out, "]}");
 }

@@ -163,6 +163,21 @@ static int own_machine(const struct cs_world *w, int component, int from)
     return CS_NONE;
 }
 
+/* What keeps the video of a recording server's cameras from a standby. */
+static enum lack cameras_of_standby(const struct cs_world *w, int recorder, int standby)
+{
+    const enum lack why = cameras(w, recorder, cs_copy_machine(w, standby));
+    return why == NOTHING && w->design->components[recorder].recorder.camera_site == 0 &&
+                   !cs_standby_is_linked(w, standby, recorder)
+               ? NO_LINK
+               : why;
+}
+
+bool cs_standby_gets_video(const struct cs_world *w, int standby, int recorder)
+{
+    return !cs_copy_is_stuck(w, standby) && cameras_of_standby(w, recorder, standby) == NOTHING;
+}
+
 /* What keeps the video of a recording server's cameras from `from` (CS_NONE: from being received at
  * all); sets the machine that has it. A server that was replaced for its silence may still have it.
  */
@@ -176,11 +191,7 @@ static enum lack find_video(const struct cs_world *w, int component, int from, i
         (from != CS_NONE && !w->copy_runs[standby].is_announced)) {
         return why;
     }
-    enum lack its = cameras(w, component, other);
-    its = its == NOTHING && w->design->components[component].recorder.camera_site == 0 &&
-                  !cs_standby_is_linked(w, standby, component)
-              ? NO_LINK
-              : its;
+    enum lack its = cameras_of_standby(w, component, standby);
     its = its == NOTHING && cs_cameras_left_out(w, standby) > 0 ? NO_CAPACITY : its;
     if (its != NOTHING && why == NOTHING) {
         return NOTHING;

@@ -7,6 +7,9 @@
 /* Emits what has changed for the clients to whom the news (enum cs_news) may make a difference, and
  * for those of the stale components. */
 void cs_clients_look(struct cs_world *w, unsigned news);
+
+/* Whether the cameras of a recording server, a component, reach a standby, a copy that runs. */
+bool cs_standby_gets_video(const struct cs_world *w, int standby, int recorder);
 /* What a client misses, in words, or NULL when it has all; and the machine that serves it. */
 const char *cs_client_missing(const struct cs_world *w, int client, const char **where);
 

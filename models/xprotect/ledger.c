@@ -9,6 +9,7 @@
 #include "models/actions/standing.h"
 #include "models/infrastructure/domains.h"
 #include "models/xprotect/capacity.h"
+#include "models/xprotect/clients.h"
 #include "models/xprotect/components.h"
 #include "models/xprotect/computer.h"
 #include "models/xprotect/standby.h"
@@ -134,10 +135,15 @@ static bool has_storage(const struct cs_world *w, int component)
     return !cs_has_fault(w, CS_V_FAIL_VIDEO_STORAGE, component);
 }
 
+static bool is_cut_off(const struct cs_world *w, const struct cs_holding *it)
+{
+    return is_open(w, it) && !cs_standby_gets_video(w, it->standby, it->recorder);
+}
+
 static double write_rate(const struct cs_world *w, const struct cs_holding *it)
 {
     const struct cs_recorder *recorder = &w->design->components[it->recorder].recorder;
-    return is_open(w, it) && has_storage(w, w->copies[it->standby].component)
+    return is_open(w, it) && !it->is_cut_off && has_storage(w, w->copies[it->standby].component)
                ? cs_write_rate(recorder, recorder->cameras - w->loads[it->standby].left_out)
                : 0;
 }
@@ -211,6 +217,10 @@ static bool plan_holding(struct cs_world *w, struct cs_holding *it)
     if (it->bytes > 0 && !has_storage(w, w->copies[it->standby].component)) {
         tell(w, it, CS_NOTE_VIDEO_DESTROYED, it->bytes / it->second_bytes * CS_SECOND, "X281");
         it->bytes = 0;
+    }
+    if (it->is_cut_off != is_cut_off(w, it)) {
+        it->is_cut_off = !it->is_cut_off;
+        tell(w, it, CS_NOTE_VIDEO_ARRIVES, !it->is_cut_off, "X281");
     }
     it->write_rate = write_rate(w, it);
     it->second_bytes = it->write_rate > 0 ? it->write_rate : it->second_bytes;
@@ -299,7 +309,7 @@ void cs_ledger_look(struct cs_world *w)
     EACH_HOLDING(it, w)
     {
         if (merge_rate(w, it) != it->merge_rate || write_rate(w, it) != it->write_rate ||
-            (!it->is_merging && is_due(w, it)) ||
+            it->is_cut_off != is_cut_off(w, it) || (!it->is_merging && is_due(w, it)) ||
             (it->bytes > 0 && !has_storage(w, w->copies[it->standby].component))) {
             cs_ledger_plan(w);
             return;

@@ -78,6 +78,7 @@ struct cs_load_run {
 struct cs_holding {
     int32_t standby, recorder; /* a copy, and a component */
     bool is_merging;           /* the recording server has returned */
+    bool is_cut_off;           /* the standby has taken over, but gets no video */
     double bytes;              /* at `ledger_since` */
     double second_bytes;       /* of one second of this video */
     double write_rate, loss_rate, next_loss_rate;

@@ -83,7 +83,8 @@ static void set_writing(struct cs_case *of, int standby)
     for (int i = 0; i < all->n_accounts; i++) {
         struct cs_video_account *it = cs_video_account_at(of, i);
         if (it->standby == standby) {
-            const bool writes = own.is_on && !own.lacks_storage && it->recorder == own.recorder;
+            const bool writes = own.is_on && !own.lacks_storage && !it->is_cut_off &&
+                                it->recorder == own.recorder;
             it->written = writes ? own.taken * recorder.camera_rate * recorder.share : 0;
             it->second = it->written > 0 ? it->written : it->second;
             it->slack += SLACK_SECONDS * it->written;
@@ -102,6 +103,9 @@ static void see_note(struct cs_case *of, const struct cs_record *record,
         standby->recorder = it->recorder;
         standby->taken = value;
         standby->since = record->t_us;
+        set_writing(of, it->standby);
+    } else if (cs_same_text(record->what, "video arrives")) {
+        it->is_cut_off = record->value == 0;
         set_writing(of, it->standby);
     } else if (cs_same_text(record->what, "video held")) {
         all->tells_amounts = true;

@@ -22,6 +22,7 @@ struct cs_video_account {
     int standby, recorder;
     double bits, slack;           /* slack: what the rounding of times and rates can explain */
     double written, merged, lost; /* a second */
+    bool is_cut_off;              /* from the cameras */
     double second;                /* the bits of one second of this video */
 };
 

@@ -23,7 +23,7 @@ static double needed_bytes(const struct cs_story *story, const struct cs_takeove
 {
     const double alone = it->write_rate * (double)(cs_takeover_end(story, it) - it->began->t_us) /
                          CS_SECOND;
-    return it->disk > alone ? it->disk : alone;
+    return it->disk > 0 ? it->disk : alone;
 }
 
 static bool is_worse(const struct cs_story *story, const struct cs_takeover *a,

@@ -224,9 +224,8 @@ static void add_criteria(struct cs_search *search)
 static bool is_irrelevant(const struct cs_judged_limits *limits, const struct cs_upgrade *upgrade)
 {
     static const enum cs_remedy_id of_recorders[] = {
-        CS_R_FAILOVER_GROUP, CS_R_STANDBY,    CS_R_HOT_STANDBY,
-        CS_R_EDGE_STORAGE,   CS_R_VIDEO_COPY, CS_R_STORAGE_SHUTDOWN,
-        CS_R_STANDBY_SIZE,   CS_R_BANDWIDTH,  CS_R_XP_EDITION};
+        CS_R_FAILOVER_GROUP, CS_R_STANDBY,          CS_R_HOT_STANDBY,  CS_R_EDGE_STORAGE,
+        CS_R_VIDEO_COPY,     CS_R_STORAGE_SHUTDOWN, CS_R_STANDBY_SIZE, CS_R_XP_EDITION};
     bool is = false;
     for (size_t i = 0; !upgrade->is_users && i < CS_LEN(of_recorders); i++) {
         is = is || cs_remedy_find(upgrade->id) == of_recorders[i];

@@ -41,12 +41,15 @@ static void lose_replica_disk(struct cs_test_draft *draft)
     if (fails_over) {
         draft->promise = CS_PROMISE_RECOVERY;
         CS_EXPECT(draft, "{'group':$,'failovers':{'atLeast':1}}", design->groups[role].name);
+    } else {
+        CS_DO(draft,
+              "{'after':'repair','delay':'2m','do':'Set-DatabaseOnline','mayHaveNoEffect':true}");
     }
     draft->description = CS_DRAFT_TEXT(
         draft,
         fails_over ? "%s loses the disk with its databases for %s. Another replica must take over."
                    : "%s loses the disk with its databases for %s. The availability group isn't "
-                     "set to fail over for that, so the databases return with the disk.",
+                     "set to fail over for that, so an operator sets them online afterwards.",
         design->nodes[node].name, cs_draft_span(draft, CS_TEST_REPAIR));
 }
 

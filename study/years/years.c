@@ -436,9 +436,10 @@ static void add_review(struct cs_arena *arena, const struct cs_scenario *scenari
             const cs_time lag =
                 scenario->design->resources[group->resource].props[CS_P_ASYNCHRONOUS_LAG].value;
             campaign_result->has_asynchronous |= !group->replicas[k].is_synchronous;
-            campaign_result->lag = !group->replicas[k].is_synchronous && lag > campaign_result->lag
-                                       ? lag
-                                       : campaign_result->lag;
+            const bool has_lag = !group->replicas[k].is_synchronous &&
+                                 !group->replicas[k].falls_behind;
+            campaign_result->lag = has_lag && lag > campaign_result->lag ? lag
+                                                                         : campaign_result->lag;
         }
     }
     campaign_result->forced = cs_forced_tasks(scenario);

@@ -82,6 +82,10 @@ Test(in_service, the_review_and_the_tests_of_a_suite_agree)
     expect_is(AGREE("--template xprotect --target 'Log in=maintenance 4m'"), 0, "1 1\n");
     expect_is(AGREE("--template xprotect --target 'Log in=maintenance 10m'"), 0, "0 0\n");
     expect_is(AGREE("--template sql --hosts 2 --target 'SQL Server=server 80s'"), 0, "0 0\n");
+    expect_status(
+        "@ init design --template xprotect --sql availability-group | "
+        "sed 's/\"DbFailover\": 1/\"DbFailover\": 0/' >g.json; @ init suite v --design g.json",
+        0);
     expect_status("@ init design p.json --template xprotect --sites 2 --target 'Log in=network 15m'"
                   " >o; @ assess p.json --years 20 --save b.json >o; @ assess b.json --years 20 && "
                   "@ init suite u --design b.json >o; @ test u",

@@ -44,6 +44,16 @@ Test(video_ledger, a_restart_keeps_the_video)
     expect_has(RUN(FIRST AT("10h", "Restart-Computer", "FOREC1")), 0, "3.59 TB of disk");
 }
 
+Test(video_ledger, a_standby_that_is_cut_off_writes_nothing)
+{
+    /* 20 h less the 10 h without a cable: 1.8 TB. */
+    expect_has(
+        RUN(FIRST
+            "{\"at\":\"5h\",\"do\":\"PullCable\",\"network\":\"Public\",\"computer\":\"FOREC1\"},"
+            "{\"at\":\"15h\",\"do\":\"PlugCable\",\"network\":\"Public\",\"computer\":\"FOREC1\"}"),
+        1, "1.8 TB of disk");
+}
+
 Test(video_ledger, a_standby_loses_its_video_with_its_storage)
 {
     /* 10 h after the return, 5 of the 20 h are merged. */
@@ -118,6 +128,15 @@ Test(video_ledger, a_replica_that_falls_behind_meets_no_limit)
               "--set 'SqlServer.AvailabilityGroups[0].Databases[+]=Idle'" REPLICA(
                   "50 Mbit/s") " | jq '.capacity.links[1].catchUp_us / 36e8'",
               0, "4\n");
+}
+
+Test(video_ledger, a_wider_link_also_cures_a_limit_of_log_in)
+{
+    expect_has(
+        "@ init design d.json --template xprotect --recovery-site --target "
+        "'Log in=data loss 1m after a site failure' >o; @ assess d.json --years 20 --width 900 "
+        "--set 'FaultDomains[Site B].Bandwidth=10 Mbit/s'",
+        1, "Widen the link");
 }
 
 Test(video_ledger, what_is_not_known_is_not_met)

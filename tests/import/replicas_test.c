@@ -78,6 +78,14 @@ Test(imported_replicas, a_suspended_secondary_lacks_only_what_the_primary_has_co
     cr_expect_eq(imported()->groups[0].replicas[1].suspended_for, 5 * CS_MINUTE);
 }
 
+Test(imported_replicas, a_suspension_on_the_primary_counts_for_its_secondaries)
+{
+    cs_export_replicas(&made, "Shop", 20, "Orders");
+    cs_export_add(&made, "Databases",
+                  "{'server_name':'EAST','name':'Old','group_name':'Shop','is_suspended':true}");
+    cr_expect_eq(imported()->groups[0].replicas[1].suspended_for, CS_HOUR);
+}
+
 Test(imported_replicas, a_third_replica_needs_enterprise_and_its_silence_is_named)
 {
     cs_export_node(&made, "FAR", 3);

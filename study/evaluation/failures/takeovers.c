@@ -336,6 +336,7 @@ static bool cards_fill(const struct cs_design *design, const struct cs_weak_serv
 static void add_card(struct cs_arena *arena, const struct cs_weak_search *table,
                      struct cs_failover_needs *needs)
 {
+    constexpr cs_time LEAST_GAP = CS_HOUR; /* covers the variation of takeovers and restarts */
     const struct cs_design *design = table->scenario->design;
     struct cs_simulator *simulator = cs_weak_simulator(table->arena, table);
     for (size_t i = 0; i < table->count; i++) {
@@ -355,9 +356,10 @@ static void add_card(struct cs_arena *arena, const struct cs_weak_search *table,
                 continue;
             }
             const double rate = (double)it->recorder.bit_rate / 8 / CS_SECOND;
-            if (rate * (double)gap.longest > needs->card.value) {
-                needs->card = (struct cs_need){rate * (double)gap.longest, failure->title,
-                                               gap.longest};
+            const cs_time length = gap.longest == 0 || gap.longest > LEAST_GAP ? gap.longest
+                                                                               : LEAST_GAP;
+            if (rate * (double)length > needs->card.value) {
+                needs->card = (struct cs_need){rate * (double)length, failure->title, length};
                 needs->given_card = (int64_t)(rate * (double)it->recorder.card_time + 0.5);
             }
         }
