@@ -294,7 +294,9 @@ void cs_expect_count_outage(struct cs_expects *expects, struct cs_expect *it,
         count->root = cs_told_failure_type(expects->world, count->began);
         count->length = cs_expect_is_loss(it) ? -edge_storage(expects->world, it->who, count->root)
                                               : 0;
-        count->length += it->destroyed != nullptr && it->destroyed->t_us == now ? it->destroyed->value : 0;
+        if (it->destroyed != nullptr && it->destroyed->t_us == now) {
+            count->length += it->destroyed->value;
+        }
     } else if (count->since >= 0) {
         count->length += now - count->since;
         it->longest_seq = count->length > it->longest ? count->began : it->longest_seq;

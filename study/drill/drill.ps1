@@ -327,7 +327,9 @@ function Show-Step($Step) {
     if ($Step.Laboratory) { Write-Host "  ONLY FOR A LABORATORY. $($Step.Laboratory)" -ForegroundColor Red }
     foreach ($name in 'Check', 'Command', 'Undo', 'Hazard') {
         $text = $Step[$name]
-        if ($TrustSqlCertificate) { $text = $text -replace 'Invoke-Sqlcmd (?=-)', 'Invoke-Sqlcmd -TrustServerCertificate ' }
+        if ($TrustSqlCertificate) {
+            $text = $text -replace 'Invoke-Sqlcmd (?=-)', 'Invoke-Sqlcmd -TrustServerCertificate '
+        }
         if ($text) { Write-Host "  ${name}: $text" }
     }
 }
