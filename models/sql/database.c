@@ -111,9 +111,8 @@ static cs_time disk_fails_from(const struct cs_world *w, uint32_t d, int disk, i
 static cs_time log_fails_from(const struct cs_world *w, uint32_t d, int machine)
 {
     const int disk = design_of(w, d)->log_disk;
-    return w->databases[d].own_disk == 0 || cs_loose_disk(w->design, disk) == CS_NONE
-               ? CS_NEVER
-               : disk_fails_from(w, d, disk, machine);
+    return cs_loose_disk(w->design, disk) == CS_NONE ? CS_NEVER
+                                                     : disk_fails_from(w, d, disk, machine);
 }
 
 /* From when on they cannot be read from the machine: now or before, later (the iSCSI initiator

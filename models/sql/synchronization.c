@@ -474,8 +474,9 @@ void cs_synchronization_clock(struct cs_world *w, int actor, uint8_t trigger)
 /* The loss as a trace has it: -1, all data, for a replica that falls behind without end. */
 static cs_time loss_in_trace(const struct cs_world *w, struct copy it)
 {
-    const bool is_endless = design_of(w, it.group)->replicas[it.replica].falls_behind;
-    return is_endless && lost_by(w, it) > 0 ? -1 : lost_by(w, it);
+    const bool is_endless = design_of(w, it.group)->replicas[it.replica].falls_behind &&
+                            it.replica != w->availability[it.group].last_primary;
+    return is_endless ? -1 : lost_by(w, it);
 }
 
 static void tell_loss(struct cs_world *w, struct copy it)
