@@ -16,8 +16,6 @@ static void end(void)
     cs_arena_free(arena);
 }
 
-TestSuite(in_service_models, .init = begin, .fini = end);
-
 static const struct cs_trace *run(const char *design, const char *changes, const char *actions)
 {
     return cs_test_run(arena, cs_outline_scenario(arena, design, changes, actions), nullptr);
@@ -33,7 +31,8 @@ static const struct cs_record *last_with(const struct cs_trace *trace, const cha
     return found;
 }
 
-Test(in_service_models, any_one_part_that_was_found_failed_degrades_the_design)
+Test(in_service_models, any_one_part_that_was_found_failed_degrades_the_design, .init = begin,
+     .fini = end)
 {
     enum { PLACES = 2, FAULTS = 4 * PLACES };
     for (int fault = 0; fault <= FAULTS; fault++) {
@@ -55,7 +54,7 @@ Test(in_service_models, any_one_part_that_was_found_failed_degrades_the_design)
     }
 }
 
-Test(in_service_models, a_database_needs_the_disk_of_its_log)
+Test(in_service_models, a_database_needs_the_disk_of_its_log, .init = begin, .fini = end)
 {
     const struct cs_trace *trace = run(
         "xprotect",
@@ -89,7 +88,8 @@ static int64_t loss_over(const char *bandwidth)
     return 0;
 }
 
-Test(in_service_models, a_replica_that_falls_behind_without_end_loses_all_data)
+Test(in_service_models, a_replica_that_falls_behind_without_end_loses_all_data, .init = begin,
+     .fini = end)
 {
     /* The log is 40 Mbit/s. */
     cr_expect_eq(loss_over("30 Mbit/s"), -1);
@@ -101,7 +101,7 @@ Test(in_service_models, a_replica_that_falls_behind_without_end_loses_all_data)
     "'XProtect.Components[Recording Server REC2].Cameras': 50, "                                   \
     "'XProtect.Components[Failover Recording Server FOREC1].VideoStorage': '5 TB'"
 
-Test(in_service_models, no_video_arrives_at_a_standby_without_a_cable)
+Test(in_service_models, no_video_arrives_at_a_standby_without_a_cable, .init = begin, .fini = end)
 {
     cr_expect_null(
         last_with(run("xprotect", SIZED, "100 PowerLoss computer:REC1"), CS_NOTE_VIDEO_ARRIVES));
