@@ -120,9 +120,10 @@ void cs_weak_select_verdicts(struct cs_weak_summary *summary)
 
 static enum cs_ink ink_of(const struct cs_weak_judgement *judgement)
 {
-    static const enum cs_ink inks[] = {[CS_TARGET_NONE] = CS_INK_FAINT,
-                                       [CS_TARGET_MET] = CS_INK_GOOD,
-                                       [CS_TARGET_MISSED] = CS_INK_BAD};
+    static const enum cs_ink inks[CS_TARGET_RESULTS] = {[CS_TARGET_NONE] = CS_INK_FAINT,
+                                                        [CS_TARGET_MET] = CS_INK_GOOD,
+                                                        [CS_TARGET_MISSED] = CS_INK_BAD,
+                                                        [CS_TARGET_UNDECIDED] = CS_INK_DOUBT};
     return inks[judgement->verdict->result];
 }
 
