@@ -18,7 +18,7 @@
 
 extern char **environ;
 
-enum { LINES = SIZED(1500, 700), WORDS = 24, FILES = 256 };
+enum { LINES = 1500, WORDS = 24, FILES = 256 };
 
 #define FOLDER                                                                                     \
     SETTING "cp all/good.json all/other.json; head -n 20 designs/d.json >draft.json; "             \
